@@ -144,6 +144,8 @@ tags:
     description: Which studies and definitions changed, for other services. See docs/api/events.md#the-change-feed.
   - name: Checks
     description: What to settle before a review is published. See docs/api/findings.md#checks.
+  - name: Discussion
+    description: A study's messages, and the log of contact with its authors. See docs/guide/leading-a-review.md#discussing-a-study.
   - name: Drafts
     description: Autosave, leases and conflict copies.
   - name: Duplicates
@@ -12974,6 +12976,236 @@ paths:
         - NotFound
         - StoreUnavailable
         - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/discussion:
+    post:
+      operationId: writeMessage
+      tags:
+        - Discussion
+      summary: Write in a study's discussion
+      description: |-
+        Adds a message, or logs contact with the study's authors or their reply. Nothing is sent to the authors.
+        Those who may read it at that moment get a notice. An observer cannot write. The study's version does not change.
+
+        One person can write 100 messages on a study, and all together 2,000. Removed ones count.
+
+        Any role in the project may do this. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MessageRequest"
+            example:
+              stageId: 5a4b3c2d-1e0f-4a9b-8c7d-6e5f4a3b2c1d
+              text: It is called a pilot, but is randomised.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MessageReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                messageId: 7c6b5a49-3827-8165-9f4e-3d2c1b0a9f8e
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/CreateProjectConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: WriteMessage
+      x-capability: read
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+    get:
+      operationId: getDiscussion
+      tags:
+        - Discussion
+      summary: Read a study's discussion
+      description: |-
+        A message is read by its author, by those who have handed in their work in its stage, and by those who may see colleagues' work
+        there. It is hidden from a reviewer who could still do that step, even without strict blinding, unless she has asked to see the work.
+        A reader's later vote or answers in that stage are `informed`.
+
+        Includes the messages of studies that were merged into this one. Queries and change requests are shown to the same people as by
+        ListQueries and ListChangeRequests.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DiscussionView"
+              example:
+                messages:
+                  - id: 7c6b5a49-3827-8165-9f4e-3d2c1b0a9f8e
+                    stageId: 5a4b3c2d-1e0f-4a9b-8c7d-6e5f4a3b2c1d
+                    kind: contact
+                    text: How were the envelopes kept?
+                    authorId: 9f8e7d6c-5b4a-4392-8170-6f5e4d3c2b1a
+                    authorName: Ada Lovelace
+                    writtenAt: 2026-12-14T09:30:00.000Z
+                    own: true
+                queries: []
+                changeRequests: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ListProjectsConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetDiscussion
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/studies/{study}/discussion/remove:
+    post:
+      operationId: removeMessage
+      tags:
+        - Discussion
+      summary: Remove a message
+      description: |-
+        Clears its text. Its author may do so, or an administrator who may read it. A removed contact or reply no longer counts in the
+        methods. Succeeds if it was removed before.
+
+        Any role in the project may do this. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RemoveMessageRequest"
+            example:
+              messageId: 7c6b5a49-3827-8165-9f4e-3d2c1b0a9f8e
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MessageReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                messageId: 7c6b5a49-3827-8165-9f4e-3d2c1b0a9f8e
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ImportProjectConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RemoveMessage
+      x-capability: read
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
         - OutOfMemory
   /v1/projects/{project}/imports:
     post:
@@ -43686,6 +43918,72 @@ components:
           type: string
           format: date-time
           description: When writes were allowed again.
+    DiscussedQuery:
+      type: object
+      description: A query on one of the study's final answers. It does not say who raised it.
+      required:
+        - formId
+        - raisedAt
+        - own
+        - query
+      properties:
+        formId:
+          type: string
+          format: uuid
+          description: The form of that answer.
+        raisedAt:
+          type: string
+          format: date-time
+          description: When it was raised.
+        own:
+          type: boolean
+          description: The caller raised it.
+        query:
+          $ref: "#/components/schemas/QueryView"
+          description: The query.
+    DiscussionKind:
+      type: string
+      description: A message to the team, a logged question to the study's authors, or their reply.
+      enum:
+        - message
+        - contact
+        - reply
+    DiscussionKindOrNull:
+      type:
+        - string
+        - "null"
+      description: A message to the team, a logged question to the study's authors, or their reply.
+      enum:
+        - message
+        - contact
+        - reply
+        - null
+    DiscussionView:
+      type: object
+      description: What the caller may read of a study's discussion. Each list is oldest first.
+      required:
+        - messages
+        - queries
+        - changeRequests
+      properties:
+        messages:
+          type: array
+          maxItems: 1000000
+          items:
+            $ref: "#/components/schemas/MessageView"
+          description: Messages, contacts and replies.
+        queries:
+          type: array
+          maxItems: 1000000
+          items:
+            $ref: "#/components/schemas/DiscussedQuery"
+          description: The queries.
+        changeRequests:
+          type: array
+          maxItems: 1000000
+          items:
+            $ref: "#/components/schemas/ChangeRequestView"
+          description: The change requests.
     DoubtfulMergeList:
       type: object
       description: The automatic merges to check.
@@ -44774,6 +45072,8 @@ components:
         - `blank`: A name is needed.
         - `empty`: This must not be empty.
         - `outOfRange`: The number is out of range; a cap must be at least the target.
+        - `noStageToDiscuss`: A message belongs to a stage of this project that has a screening profile or a form.
+        - `unknownContact`: A reply names a logged contact with this study's authors, in the same stage. Nothing else names one.
         - `unknownRole`: Unknown role.
         - `roleMissing`: At least one role is needed.
         - `weakSecret`: The secret must be a new random (version 4) UUID.
@@ -44983,6 +45283,8 @@ components:
         - blank
         - empty
         - outOfRange
+        - noStageToDiscuss
+        - unknownContact
         - unknownRole
         - roleMissing
         - weakSecret
@@ -52038,6 +52340,102 @@ components:
           type: string
           format: uuid
           description: The one that does not.
+    MessageReceipt:
+      type: object
+      description: The message was stored.
+      required:
+        - commandId
+        - stamp
+        - messageId
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: A hybrid logical clock value, as a decimal string.
+        messageId:
+          type: string
+          format: uuid
+          description: The message.
+    MessageRequest:
+      type: object
+      description: The message to add.
+      required:
+        - stageId
+        - text
+      properties:
+        stageId:
+          type: string
+          format: uuid
+          description: The stage that it belongs to, which decides who reads it.
+        text:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: Plain text.
+        kind:
+          $ref: "#/components/schemas/DiscussionKindOrNull"
+          description: "`message` (the default), `contact` for a question to the study's authors, or `reply` for their answer."
+        contactId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Of a `reply`, and required there. The contact that it answers, in the same stage.
+      additionalProperties: false
+    MessageView:
+      type: object
+      description: A message, or a logged contact with the study's authors.
+      required:
+        - id
+        - stageId
+        - kind
+        - authorId
+        - writtenAt
+        - own
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The message's id.
+        stageId:
+          type: string
+          format: uuid
+          description: The stage that it belongs to. That may have been deleted since.
+        kind:
+          $ref: "#/components/schemas/DiscussionKind"
+          description: "`message`, `contact` for a question to the study's authors, or `reply` for their answer."
+        contactId:
+          type: string
+          format: uuid
+          description: Of a `reply`. The contact that it answers.
+        text:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: Plain text. Absent once it is removed.
+        authorId:
+          type: string
+          format: uuid
+          description: The member who wrote it.
+        authorName:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: That member's name, unless there is none or it was erased.
+        writtenAt:
+          type: string
+          format: date-time
+          description: When it was written.
+        own:
+          type: boolean
+          description: The caller wrote it.
+        removed:
+          type: boolean
+          description: Its text was removed.
     MethodNotAllowed:
       type: object
       description: Method not allowed. The client has a bug.
@@ -52656,6 +53054,9 @@ components:
           type: boolean
           description: With `workloadChanged`. A colleague flagged the file `subjectId`, which the caller attached, as another
             paper.
+        discussion:
+          type: boolean
+          description: With `workloadChanged`. The message `subjectId` was written in the discussion of the study in `studyId`.
         namesake:
           type: boolean
           description: With `workloadChanged`, for administrators. The person in `subjectId` joined under the name of another
@@ -58047,6 +58448,17 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: As the administrator gave it.
+    RemoveMessageRequest:
+      type: object
+      description: The message to remove.
+      required:
+        - messageId
+      properties:
+        messageId:
+          type: string
+          format: uuid
+          description: The message.
+      additionalProperties: false
     RemoveTagRequest:
       type: object
       description: The tag to remove.

@@ -1,5 +1,6 @@
 #include "evidenced/effects/dispatch.h"
 
+#include "evidenced/domain/studies/discussion.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/job.h"
@@ -30,6 +31,8 @@ struct fan_out {
     struct evd_uuids people;
     const struct evd_person *persons[EVD_INLINE_RECIPIENTS];
     const struct evd_inbox_item *earlier[EVD_INLINE_RECIPIENTS]; /* many commands cause one notice of arrivals */
+    const struct evd_study_message *message;                     /* this and the next: of a discussion's notice */
+    const struct evd_study *study;
     bool more;
 };
 
@@ -38,6 +41,14 @@ static bool has_any_role(const struct evd_membership *member, struct evd_texts r
         for (size_t at = 0; at < member->roles.count; at++)
             if (evd_text_equal(roles.items[i], member->roles.items[at])) return true;
     return false;
+}
+
+static bool is_recipient(const struct fan_out *state, const struct evd_membership *member) {
+    const struct evd_intent *intent = state->intent;
+    if (!has_any_role(member, intent->roles) || evd_uuid_equal(member->investigator, intent->except)) return false;
+    if (!intent->content->is_discussion) return true;
+    return state->message != NULL && state->study != NULL &&
+           evd_message_is_visible(member, state->study, state->message);
 }
 
 static void read_members(struct evd_call *call, struct fan_out *state) {
@@ -54,8 +65,7 @@ static void read_members(struct evd_call *call, struct fan_out *state) {
     state->people.items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count);
     for (size_t i = 0; i < count; i++) {
         intent->after = members[i]->investigator;
-        if (has_any_role(members[i], intent->roles) && !evd_uuid_equal(intent->after, intent->except))
-            state->people.items[state->people.count++] = intent->after;
+        if (is_recipient(state, members[i])) state->people.items[state->people.count++] = intent->after;
     }
 }
 
@@ -80,6 +90,11 @@ static void fan_out_read(struct evd_call *call) {
     if (state->intent == NULL || is_project_deleted(call)) return;
     const struct evd_notice_content *content = state->intent->content;
     if (content->kind.value == EVD_NOTICE_OPERATION_STALLED && !is_running(call, content->subject)) return;
+    if (content->is_discussion) {
+        EVD_WANT(call, STUDY_MESSAGE, content->subject, &state->message);
+        EVD_WANT(call, STUDY, content->study, &state->study);
+        evd_reader_fetch(call);
+    }
     state->people = state->intent->recipients;
     if (state->people.count == 0) read_members(call, state);
     if (content->kind.value == EVD_NOTICE_OPERATION_FINISHED) return; /* not worth a mail */

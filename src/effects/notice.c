@@ -156,6 +156,15 @@ void evd_notify_departure(struct evd_call *call, const struct evd_stage *stage, 
     notify_roles(call, intent, EVD_CAN_ADMINISTER);
 }
 
+void evd_notify_message(struct evd_call *call, const struct evd_study_message *message) {
+    struct evd_intent intent = intent_of(
+        call,
+        (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = message->base.id, .study = message->study});
+    intent.content->is_discussion = true;
+    intent.except = call->caller;
+    notify_roles(call, intent, EVD_CAN_READ);
+}
+
 void evd_notify_namesake(struct evd_call *call) {
     struct evd_intent intent =
         intent_of(call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = call->caller});

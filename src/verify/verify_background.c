@@ -79,9 +79,14 @@ const struct evd_verify_study_check evd_verify_sweeps = {.read = sweeps_read, .j
 /* Notices. Ids are unique across collections, so any record with the subject's id is the subject, or what is left of
  * it. */
 
-static const evd_collection subject_collections[] = {
-    EVD_IN_FORM,           EVD_IN_PROFILE,           EVD_IN_STAGE, EVD_IN_OPERATION, EVD_IN_GOLD_QUERY,
-    EVD_IN_CHANGE_REQUEST, EVD_IN_DELETED_DEFINITION};
+static const evd_collection subject_collections[] = {EVD_IN_FORM,
+                                                     EVD_IN_PROFILE,
+                                                     EVD_IN_STAGE,
+                                                     EVD_IN_OPERATION,
+                                                     EVD_IN_GOLD_QUERY,
+                                                     EVD_IN_CHANGE_REQUEST,
+                                                     EVD_IN_DELETED_DEFINITION,
+                                                     EVD_IN_STUDY_MESSAGE};
 enum { SUBJECT_KINDS = EVD_COUNT_OF(subject_collections) };
 
 struct sources {

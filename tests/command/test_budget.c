@@ -258,6 +258,26 @@ static void pin_studies(void) {
     reply_done(&added);
 }
 
+static void pin_discussion(void) {
+    const struct evd_ids ids = {.project = house.project, .study = house.study};
+    char id[EVD_UUID_TEXT_BYTES + 1], request[128];
+    evd_uuid_format(house.stage, id);
+    (void)snprintf(request, sizeof request, "{\"stageId\":\"%s\",\"text\":\"T\"}", id);
+    const struct reply written =
+        pin(&evd_command_write_message, ids, person(1), request,
+            "get membership 1\nget commandLedger 1\nget study 1\nscan studyMessage 0\n" ONE_STAGE "get form 1\n"
+            "insert commandLedger 1\ninsert studyMessage 1\ninsert intent 1\n");
+    evd_uuid_format(id_in(written, "messageId"), id);
+    pin_view(
+        &evd_command_get_discussion, ids, person(1),
+        "get membership 1\nget study 1\nscan studyMessage 1\nscan goldQuery 0\nscan changeRequest 0\nget person 1\n");
+    (void)snprintf(request, sizeof request, "{\"messageId\":\"%s\"}", id);
+    struct reply removed = pin(&evd_command_remove_message, ids, person(1), request,
+                               "get membership 1\nget commandLedger 1\nget study 1\nscan studyMessage 1\n"
+                               "insert commandLedger 1\ninsert noticeResolution 1\nreplace studyMessage 1\n");
+    reply_done(&removed);
+}
+
 static void pin_tags(void) {
     struct evd_ids ids = {.project = house.project, .study = house.study};
     struct reply reply = pin(&evd_command_add_tag, ids, person(1), "{\"name\":\"T\"}",
@@ -674,7 +694,7 @@ static void pin_exports(void) {
             pin_view(table[i], session_ids(&house), house.admin,
                      "get membership 1\nget analysisHead 1\nget protocolHead 1\nget gradeHead 1\nget synthesisHead "
                      "1\nget retractionCursor "
-                     "1\nscan study 1\nscan "
+                     "1\nscan study 1\nscan studyMessage 1\nscan "
                      "deletedDefinition 0\nscan form 2\n"
                      "scan profile 0\nscan stage 2\n");
     pin_view(&evd_command_get_change_feed, session_ids(&house), house.admin,
@@ -807,6 +827,7 @@ START_TEST(the_store_calls_of_every_command_are_these) {
     pin_forms_and_stages();
     pin_studies();
     pin_tags();
+    pin_discussion();
     pin_sessions();
     pin_fix_and_upgrade();
     pin_exposures();

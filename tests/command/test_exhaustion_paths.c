@@ -119,6 +119,14 @@ static void set_up(void) {
     (void)snprintf(request, sizeof request, "{\"name\":\"T\",\"studyIds\":[\"%s\"]}", study);
     ask_for(&evd_command_tag_studies, (struct evd_ids){.project = ids.project}, house.admin, 977003, request);
     ask_for(&evd_command_remove_tag, ids, house.admin, 977002, "{\"name\":\"T\"}");
+    char id[EVD_UUID_TEXT_BYTES + 1];
+    evd_uuid_format(house.stage, id);
+    (void)snprintf(request, sizeof request, "{\"stageId\":\"%s\",\"text\":\"T\"}", id);
+    ask_for(&evd_command_write_message, ids, house.admin, 977004, request);
+    view(&evd_command_get_discussion, ids, house.admin);
+    evd_uuid_format(evd_made_id("studyMessage", ids.project, command_id(977004), 0), id);
+    (void)snprintf(request, sizeof request, "{\"messageId\":\"%s\"}", id);
+    ask_for(&evd_command_remove_message, ids, house.admin, 977005, request);
 }
 
 /* One more version of reviewer 1's session in the house's form: its id, in place of the one before. */

@@ -118,10 +118,9 @@ export const PLACES: Record<string, string[]> = {
   Protocol: ['Forms and criteria'],
   Studies: ['Import', 'Duplicates', 'Full texts', 'Retractions', 'Move in', 'Bulk update'],
   Screening: ['My votes', 'Conflicts'],
-  Extraction: ['My forms', 'Comparisons', 'Queries'],
+  Extraction: ['My forms', 'Comparisons'],
   Results: ['Analyses', 'Summary of findings', 'Checks', 'Agreement'],
   Paper: ['Manuscript', 'PRISMA', 'Exports', 'Versions', 'Steps done elsewhere'],
-  Inbox: ['Change requests'],
   Settings: ['Team', 'Project', 'Audit log'],
 };
 

@@ -175,7 +175,7 @@ story('a finding, a query and a change request name the outcome and the arm', as
   await lead.reload();
   await sees(lead, '1 request is open.');
   await audit(lead, 'checks-request');
-  await click(lead, 'Open the requests');
+  await click(lead, 'Open the requests › Open the discussion');
   await sees(lead, 'Events (Death, 1 year, Drug): 16 (was 61)');
   await sees(lead, 'n (Death, 1 year, Placebo): 91 is removed');
   await audit(lead, 'change-request');

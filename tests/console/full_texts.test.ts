@@ -12,7 +12,7 @@ import { audit, boxOf, card, click, download, sees } from './browser.js';
 import { unfoldExports } from './exports.js';
 import { ink, pdf } from './pdf_pages.js';
 import { daemon, open, setUpStories, story } from './stories.js';
-import { studyTab } from './study_page.js';
+import { stageStep } from './study_page.js';
 
 setUpStories();
 
@@ -173,26 +173,23 @@ story('full texts are attached and read', async () => {
   assert.equal((await body(ada.get(`${review.path}/studies/${lost}`))).retrieval, 'notRetrieved');
 
   await go(`studies/${lost}`);
-  await studyTab(page, 'Full text');
   const retrieval = (name: string, checked: boolean) => page.getByRole('radio', { name, exact: true, checked });
   await retrieval('Not retrieved', true).waitFor();
   await choose(page, 'Attach a PDF', 'wrong.pdf', pdf('fax'));
   await retrieval('Retrieved', true).waitFor();
-  await click(card(page, 'Files'), 'More for wrong.pdf');
-  await card(page, 'Files').getByRole('button', { name: 'Delete' }).click();
+  await click(card(page, 'Reports'), 'More for wrong.pdf');
+  await card(page, 'Reports').getByRole('button', { name: 'Delete' }).click();
   await sees(page.getByRole('alertdialog'), 'choose “Not retrieved”');
   await page.getByRole('alertdialog').getByRole('button', { name: 'Delete' }).click();
   await sees(page, 'No file is attached');
   await retrieval('Not retrieved', false).click();
-  await studyTab(page, 'Summary');
-  await sees(card(page, 'Full text'), 'Not retrieved');
+  await sees(stageStep(page, 'Full text'), 'not retrieved');
 
   await go(`studies/${trial}`);
-  await studyTab(page, 'Full text');
-  assert.equal(await download(page, card(page, 'Files'), 'Download'), pdf('text').toString());
+  assert.equal(await download(page, card(page, 'Reports'), 'Download'), pdf('text').toString());
   await audit(page, 'files');
-  await click(card(page, 'Files'), 'More for text.pdf');
-  await card(page, 'Files').getByRole('button', { name: 'Delete' }).click();
+  await click(card(page, 'Reports'), 'More for text.pdf');
+  await card(page, 'Reports').getByRole('button', { name: 'Delete' }).click();
   await sees(page.getByRole('alertdialog'), 'It holds no saved quotes');
   await click(page.getByRole('alertdialog'), 'Delete');
   await page.getByText('text.pdf', { exact: true }).first().waitFor({ state: 'detached' });

@@ -246,6 +246,7 @@ story(
       study = review.studies[0]!;
     const screening = await Screening.add(review, { agreement: { mode: 'single' } });
     const page = await open(ada, `/projects/${project}/studies/${study}`);
+    await click(page, 'Tag');
     await page.getByLabel('New tag').fill('pilot');
     const vote = {
       id: newKey(),

@@ -326,7 +326,7 @@ async function checkExports(page: Page, decisions: number) {
 
 /** The pages that the story does not need, so that SCREENSHOTS has them with its data. */
 async function tour(page: Page) {
-  const tabs = ['Queries', 'Change requests', 'PRISMA', 'Full texts', 'Steps done elsewhere', 'Forms and criteria'];
+  const tabs = ['PRISMA', 'Full texts', 'Steps done elsewhere', 'Forms and criteria'];
   for (const name of ['Studies', 'Inbox', ...tabs, 'Project']) {
     await visit(page, name);
     await page.getByRole('heading', { name, level: 1 }).waitFor();

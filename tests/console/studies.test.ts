@@ -46,7 +46,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await last.click();
   await studyTab(page, 'History');
   await page.goBack();
-  await card(page, 'Tags').waitFor();
+  await card(page, 'Reports').waitFor();
   await page.goBack();
   await last.waitFor();
 
@@ -55,19 +55,20 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await sees(page, /^1 study$/);
   await audit(page, 'studies-included');
   await click(page, rows[0]!.title);
+  await click(page, 'Tag');
   await page.getByLabel('New tag').fill(MARKUP);
   await click(page, 'Add tag');
   await sees(card(page, 'Tags'), 'private');
-  await click(page, 'Correct');
+  await click(page, 'More for this study › Correct');
   await dialog.getByLabel('Year').fill('2021');
   await dialog.getByLabel('DOI').fill('none');
   await click(dialog, 'Save');
   await sees(dialog, 'The DOI is not valid.');
   await dialog.getByLabel('DOI').clear();
   await click(dialog, 'Save');
-  await sees(page, 'Lung Research · 2021');
+  await sees(page, 'Okafor 2021');
   await seesInHistory('Corrected: Year');
-  await click(page, 'Merge');
+  await click(page, 'More for this study › Merge');
   await dialog.getByRole('searchbox').fill('trial 249');
   await click(dialog, 'Find');
   await sees(dialog, 'Okafor, N.; Lindqvist, S. · Lung Research · 2019');
@@ -77,18 +78,19 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await click(dialog, 'Merge, keep A');
   await dialog.waitFor({ state: 'detached' });
   await seesInHistory('A duplicate was merged into it');
-  await click(page, 'See the answers');
+  await studyTab(page, 'Answers');
   await page.reload();
   await sees(page, 'The final answers are up to date.');
   await audit(page, 'study-answers');
   await studyTab(page, 'Summary');
   await audit(page, 'study-page');
   for (const [action, submit, result] of [
-    ['Split', 'Split the studies', 'A duplicate was split'],
+    [/^Split off/, 'Split the studies', 'A duplicate was split'],
     ['Remove', 'Remove the study', 'Removed: A slip'],
     ['Restore', 'Restore the study', /^Restored$/],
   ] as const) {
-    await click(page, action);
+    await click(page, 'More for this study');
+    await page.getByRole('button', { name: action, exact: true }).click();
     await dialog.getByLabel('Reason').fill('A slip');
     await click(dialog, submit);
     await dialog.waitFor({ state: 'detached' });
@@ -99,7 +101,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await dialog.getByRole('searchbox').fill('trial 200');
   await click(dialog, 'Find');
   await click(dialog, 'Link');
-  await sees(card(page, 'Reports of this study'), 'Main report');
+  await sees(card(page, 'Reports'), 'Main report');
   await seesInHistory('A report was linked to it');
   await chain.include(second);
   await visit(page, 'Studies');
@@ -112,11 +114,10 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await body(
     review.admin.post(`${taskPath(review, study)}/queries`, { revision: answers[0].revision, message: 'See table 2.' }),
   );
-  await visit(page, 'Queries');
-  await click(page, 'Answer');
+  await visit(page, 'Inbox');
+  await click(page, 'Open the discussion › Correct it');
   await page.getByLabel('Your reply').fill('Agreed');
-  await click(page, 'It needs correcting');
-  await click(page, 'Correct it');
+  await click(page, 'Accept the query');
   await sees(page, 'A query asks to correct this answer');
   await sees(page, 'See table 2.');
   await audit(page, 'accepted-query');
@@ -200,9 +201,12 @@ test('a link that would take a trial out of its plot is offered in the other dir
   await page.getByRole('dialog').getByRole('button', { name: 'Link', exact: true }).click();
   await sees(question, 'Only “The follow-up” has final answers.');
   await click(question, 'Link the other way');
-  await sees(card(page, 'Reports of this study'), 'Main report');
+  await sees(card(page, 'Reports'), 'Main report');
   assert.deepEqual([await mainReport(), await total()], [first, '0.80']);
 
+  await card(page, 'Reports')
+    .getByRole('button', { name: /^More for/ })
+    .click();
   await click(page, 'Make main');
   await sees(page, 'The study would lose its only final answers');
   assert.deepEqual([await mainReport(), await total(), faults], [first, '0.80', []]);

@@ -1,8 +1,12 @@
 import type { Page } from 'playwright-core';
 import { click, question } from './browser.js';
 
-export async function studyTab(page: Page, name: 'Summary' | 'Full text' | 'Answers' | 'History'): Promise<void> {
+export async function studyTab(page: Page, name: 'Summary' | 'Answers' | 'History'): Promise<void> {
   const tabs = question(page, 'Parts of the study');
   await click(tabs, name);
   await tabs.locator('[aria-current=page]', { hasText: name }).waitFor();
 }
+
+/** The study's state in one stage. */
+export const stageStep = (page: Page, name: string) =>
+  page.getByRole('listitem').filter({ has: page.getByRole('heading', { name, exact: true }) });

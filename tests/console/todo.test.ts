@@ -163,7 +163,7 @@ const CASES: Record<TodoKind, Case | null> = {
       await body(ada.post(`${taskPath(review)}/queries`, { revision: answers[0].revision, message: 'Sure?' }));
       return { review };
     },
-    remedy: control('Answer'),
+    remedy: control('Open the discussion'),
   },
   corrections: {
     async arrange() {
@@ -197,7 +197,7 @@ const CASES: Record<TodoKind, Case | null> = {
       await body(ada.post(`${fullText.path}/change-requests`, { studyId, reason: 'Misread', change }));
       return { review };
     },
-    remedy: control('Accept'),
+    remedy: control('Open the discussion'),
   },
   frozen: {
     async arrange() {

@@ -80,6 +80,8 @@ const rights: [Role[], string[]][] = [
     'getAccount', 'setPassword', 'createDeviceLink', 'revokeSignInLinks', 'endBrowserSession', 'setSignInAddress', 'confirmSignInAddress', 'removeSignInAddress',
   ]],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['addTag', 'removeTag', 'tagStudies', 'exportStudyListCsv', 'exportStudyListXlsx', 'exportStudyListRis', 'getStudyTags', 'getProjectTags']], // further limits: studies.test.ts
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['removeMessage', 'getDiscussion']], // further limits: discussion.test.ts
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer'], ['writeMessage']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [ // project roles do not matter: server.test.ts
     'getServer', 'getServerUpgrade', 'getRetractionList', 'loadRetractionList', 'listPeople', 'createRecoveryLink', 'signOutPerson', 'setCreator', 'setDisabled', 'listExternalPeople', 'getAccess', 'createPersonalToken', 'revokePersonalToken',
   ]],

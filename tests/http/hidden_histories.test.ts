@@ -74,10 +74,23 @@ async function twin(daemon: Daemon, seed: number, isFirst: boolean) {
     if (study === visited[1]!.study) visited[1]!.saved = saved;
   }
 
+  /** Only one twin has messages on the steps that stay open, so a count or a notice would tell them apart. */
+  let messages = 0;
+  async function discuss(stageId: string, person: Caller, study: string) {
+    if (!isFirst) return;
+    const write = (request: object) =>
+      body(person.post(`${path}/studies/${study}/discussion`, { stageId, ...request }));
+    const { messageId } = await write({ kind: 'contact', text: 'Was it randomised?' });
+    await write({ kind: 'reply', contactId: messageId, text: 'Yes' });
+    await write({ text: 'So it is in' });
+    messages += 3;
+  }
+
   async function voteAlone(study: string) {
     const [stage, person] = [pick([screening, combined, combined]), pick([ben, ben, cy])];
-    if (isNew(stage.stage, study))
-      await vote(stage, person, study, hidden(), pick(['save', 'save', 'complete', 'claim']));
+    if (!isNew(stage.stage, study)) return;
+    await vote(stage, person, study, hidden(), pick(['save', 'save', 'complete', 'claim']));
+    await discuss(stage.stage, person, study);
   }
 
   async function settle(study: string) {
@@ -95,6 +108,7 @@ async function twin(daemon: Daemon, seed: number, isFirst: boolean) {
       hidden() ? { randomised: true, participants: 40 } : { randomised: false },
     );
     if (study === visited[0]!.study) visited[0]!.saved = saved;
+    await discuss(review.stage, cy, study);
   }
 
   async function finish(study: string) {
@@ -131,6 +145,11 @@ async function twin(daemon: Daemon, seed: number, isFirst: boolean) {
   // The notice goes to those who extract when a background job delivers it, so the viewer's roles must not change yet.
   if (formVersion > 1)
     await until('the notice', async () => (await viewer.get(`${path}/inbox`)).text.includes('"kind":"published"'));
+  const isDelivered = async () =>
+    (await read(review, '/inbox?limit=500')).items.filter((notice: Schemas['NoticeView']) => notice.discussion)
+      .length === messages;
+  assert.equal(messages > 0, isFirst);
+  await until('the notices of messages', isDelivered);
   // Moving a load's entries to the ledger raises the studies' versions.
   const writes = loads.length * TITLES.length;
   await until('the ledger of loads', async () => (await read(review, '/external-writes')).items.length === writes);

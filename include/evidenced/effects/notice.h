@@ -31,6 +31,9 @@ void evd_notify_arrivals(struct evd_call *call, const struct evd_stage *stage);
 /** Notify the other administrators, once in a commit, that finished work has left this Completed stage. */
 void evd_notify_departure(struct evd_call *call, const struct evd_stage *stage, evd_uuid study);
 
+/** Notify the other members who may read the message when the dispatcher reaches them. */
+void evd_notify_message(struct evd_call *call, const struct evd_study_message *message);
+
 /** Notify the other administrators that the caller has joined under the name of another member. */
 void evd_notify_namesake(struct evd_call *call);
 

@@ -36,6 +36,7 @@ enum {
     EVD_LEVEL_DUTIES = 9,           /* level 8 compares every blank, also a successor's, and finds such gold damaged */
     EVD_LEVEL_REMINDERS = 9,        /* level 8 words a reminder, or the notice of a flagged file, as changed work */
     EVD_LEVEL_SECOND_VOTES = 9,     /* level 8 does not update the first voter of a pool entry */
+    EVD_LEVEL_DISCUSSION = 9,       /* messages are in a collection that level 8 does not know */
     EVD_LEVEL_NUMBERED_EFFECTS = 9, /* level 8 takes an arm's several effects at one time for repeats */
     EVD_LEVEL_FINDING_KEYS = 9,     /* level 8 finds a dismissal only by the digest of the finding's sentence */
     EVD_LEVEL_LATE_SWEEP = 9,       /* level 8 would end a publication without the future-dated studies it skipped */

@@ -69,6 +69,7 @@ static void inbox_derive(struct evd_call *call) {
                                                        .is_departure = item->content->is_departure,
                                                        .is_reminder = item->content->is_reminder,
                                                        .is_flagged_file = item->content->is_flagged_file,
+                                                       .is_discussion = item->content->is_discussion,
                                                        .is_namesake = item->content->is_namesake,
                                                        .is_retraction = item->content->is_retraction,
                                                        .consensus = item->content->consensus,

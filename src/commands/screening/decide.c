@@ -6,8 +6,10 @@
 #include "evidenced/domain/screening/ranking.h"
 #include "evidenced/domain/screening/recheck.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/placed_id.h"
+#include "evidenced/workflow/discussion.h"
 #include "evidenced/workflow/study_event.h"
 
 #include <assert.h>
@@ -23,6 +25,7 @@ struct deciding {
     const struct evd_session_draft *draft;
     const struct evd_session_reads *session; /* CompleteAndDecide only */
     struct evd_partners partners;            /* of a consensus that is recorded or reopened */
+    enum evd_exposure_class by_messages;     /* of a vote */
 };
 
 /* The members that both request types have. */
@@ -49,6 +52,7 @@ static void read_decision(struct evd_call *call, struct deciding *state) {
     decision->with_token = evd_call_uses_token(call);
     decision->command_id = call->command_id;
     decision->decided_at = call->now_ms;
+    state->by_messages = EVD_EXPOSURE_INDEPENDENT;
     EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(state->at.rules->profile, decision->profile_seq),
              &state->version);
 }
@@ -73,6 +77,7 @@ static void read_vote(struct evd_call *call, struct deciding *state, const struc
     read_decision(call, state);
     if (state->at.update == NULL) return;
     replace_uncounted_vote(state);
+    state->by_messages = evd_messages_class_read(call, state->at.update->study, state->decision.profile, NULL);
     const struct evd_stage_rules *dependent =
         evd_workflow_stage(state->at.update->workflow,
                            evd_uuid_is_nil(request->dependent_stage) ? call->ids.stage : request->dependent_stage);
@@ -178,8 +183,8 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
         /* Agreement follows this chain to a reviewer's first vote, so withdrawing and voting again cannot raise it. */
         if (evd_uuid_is_nil(state->decision.previous) && withdrawal != NULL)
             state->decision.previous = withdrawal->decision;
-        state->decision.exposure =
-            evd_name_of(evd_vote_class(call->membership, update->study, state->decision.profile));
+        state->decision.exposure = evd_name_of(evd_exposure_worse(
+            evd_vote_class(call->membership, update->study, state->decision.profile), state->by_messages));
         state->decision.unblinded = state->decision.exposure.value == EVD_EXPOSURE_INFORMED;
         evd_step_note_work(update->study, state->decision.profile, call->caller, call->stamp, evd_call_arena(call));
         state->decision.drawn_at =

@@ -6,6 +6,7 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/discussion.h"
 
 static const struct evd_uuid *bound_stages(const struct evd_form *form, size_t *ret_count) {
     *ret_count = form == NULL ? 0 : form->bound_stages.count;
@@ -230,6 +231,8 @@ void evd_session_read(struct evd_call *call, struct evd_session_reads *read, str
         read->scopes = evd_study_not_found(read->study, evd_call_arena(call));
     want_refused(call, read, bases);
     evd_reader_fetch(call);
+    if (evd_uuid_is_nil(bases.author))
+        read->by_messages = evd_messages_class_read(call, read->study, call->ids.form, read->base_version);
 }
 
 struct evd_outcome evd_session_read_stored(struct evd_call *call, struct evd_session_reads *read) {

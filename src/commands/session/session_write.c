@@ -66,6 +66,7 @@ static void mark_exposure(const struct evd_call *call, const struct evd_session_
                                          ? evd_version_access_class(call->membership, read->study, version->form, base)
                                          : EVD_EXPOSURE_INDEPENDENT;
     if (shares_readable_answers(read)) access = evd_exposure_worse(access, EVD_EXPOSURE_UNKNOWN);
+    if (read->by_messages != EVD_NONE_OF_exposure_class) access = evd_exposure_worse(access, read->by_messages);
     /* With strict blinding the service knows what it showed, so the client need not say. */
     bool is_declared = !is_own || outcome->exposed->asked != NULL || evd_blinding_is_strict(call->membership);
     version->access = base != NULL && base->access.value == EVD_EXPOSURE_INFORMED ? base->access : evd_name_of(access);

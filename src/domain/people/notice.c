@@ -32,6 +32,7 @@ const char *evd_notice_message(const struct evd_notice_content *content) {
     if (content->is_retraction) return "A study of this review has been retracted. See what its results are without it";
     if (content->is_reminder) return "A lead of this review reminds you of your open work";
     if (content->is_flagged_file) return "A colleague says that a PDF which you attached is another paper";
+    if (content->is_discussion) return "A colleague wrote in the discussion of a study";
     if (content->is_namesake) return "Somebody joined under the name of another member. Check that they are two people";
     if (content->consensus != NULL && content->consensus->is_reopened)
         return "A colleague reopened your consensus on a study";

@@ -65,17 +65,20 @@ bool evd_outcomes_are_visible(const struct evd_membership *viewer) {
 
 /* Votes. */
 
+struct evd_review_step evd_screening_step(const struct evd_membership *viewer, const struct evd_study *study,
+                                          evd_uuid profile, const struct evd_screening_outcome *outcome) {
+    const struct evd_vote *own = evd_screening_vote(evd_screening_find(study, profile), viewer->investigator);
+    return (struct evd_review_step){.kind = EVD_SLOT_PROFILE,
+                                    .scope = profile,
+                                    .study = study,
+                                    .is_open = outcome == NULL || outcome->final.value == EVD_SCREENING_PENDING,
+                                    .is_handed_in = own != NULL && outcome != NULL &&
+                                                    evd_uuids_contain(outcome->inputs, own->decision)};
+}
+
 bool evd_screening_is_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid profile,
                               const struct evd_screening_outcome *outcome) {
-    if (viewer == NULL) return false;
-    const struct evd_vote *own = evd_screening_vote(evd_screening_find(study, profile), viewer->investigator);
-    return evd_step_is_visible(
-        viewer, (struct evd_review_step){.kind = EVD_SLOT_PROFILE,
-                                         .scope = profile,
-                                         .study = study,
-                                         .is_open = outcome == NULL || outcome->final.value == EVD_SCREENING_PENDING,
-                                         .is_handed_in = own != NULL && outcome != NULL &&
-                                                         evd_uuids_contain(outcome->inputs, own->decision)});
+    return viewer != NULL && evd_step_is_visible(viewer, evd_screening_step(viewer, study, profile, outcome));
 }
 
 bool evd_screening_has_planned_votes(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
@@ -125,9 +128,8 @@ bool evd_all_form_work_is_visible(const struct evd_membership *viewer, const str
     return true;
 }
 
-bool evd_answers_are_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form,
-                             enum evd_held_answers held) {
-    if (viewer == NULL) return false;
+struct evd_review_step evd_form_step(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form,
+                                     enum evd_held_answers held) {
     const struct evd_form_summary *entry = evd_summary_find(evd_summary_of(study), form);
     const struct evd_summary_member *own = evd_task_reviewer(study, form, viewer->investigator);
     bool owes = held == EVD_ANY_ANSWERS && evd_member_owes_additions(own);
@@ -135,12 +137,16 @@ bool evd_answers_are_visible(const struct evd_membership *viewer, const struct e
         owes || own->state.value == EVD_SESSION_SAVED_INCOMPLETE || evd_task_admits(study, form, viewer->investigator);
     bool counts =
         own->state.value == EVD_SESSION_COMPLETED && evd_standing_qualifies((enum evd_standing)own->standing.value);
-    return evd_step_is_visible(viewer,
-                               (struct evd_review_step){.kind = EVD_SLOT_FORM,
-                                                        .scope = form,
-                                                        .study = study,
-                                                        .is_open = entry == NULL || !entry->ready || awaits_viewer,
-                                                        .is_handed_in = counts && !owes});
+    return (struct evd_review_step){.kind = EVD_SLOT_FORM,
+                                    .scope = form,
+                                    .study = study,
+                                    .is_open = entry == NULL || !entry->ready || awaits_viewer,
+                                    .is_handed_in = counts && !owes};
+}
+
+bool evd_answers_are_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form,
+                             enum evd_held_answers held) {
+    return viewer != NULL && evd_step_is_visible(viewer, evd_form_step(viewer, study, form, held));
 }
 
 bool evd_form_blinds(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form) {

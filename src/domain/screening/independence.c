@@ -255,8 +255,7 @@ enum evd_exposure_class evd_vote_class(const struct evd_membership *author, cons
     return could_read ? EVD_EXPOSURE_UNKNOWN : EVD_EXPOSURE_INDEPENDENT;
 }
 
-/* An administrator who withdrew the session may have ended a completed one. */
-static bool may_have_been_handed_in(const struct evd_form_session_version *base) {
+bool evd_version_may_have_been_handed_in(const struct evd_form_session_version *base) {
     return base != NULL && (base->kind.value == EVD_VERSION_COMPLETE || !evd_uuid_is_nil(base->actor));
 }
 
@@ -285,7 +284,8 @@ static enum evd_exposure_class access_class(const struct evd_membership *author,
 
 enum evd_exposure_class evd_version_access_class(const struct evd_membership *author, const struct evd_study *study,
                                                  evd_uuid form, const struct evd_form_session_version *base) {
-    return access_class(author, study, form, may_have_been_handed_in(base) || was_ready_for(study, form, base));
+    return access_class(author, study, form,
+                        evd_version_may_have_been_handed_in(base) || was_ready_for(study, form, base));
 }
 
 bool evd_form_was_readable(const struct evd_membership *author, const struct evd_study *study, evd_uuid form) {

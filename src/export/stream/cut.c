@@ -48,12 +48,13 @@ static void cover(struct last_change *last, const struct evd_record *record) {
 }
 
 /*
- * A current export must hold all acknowledged work, even if a faster clock stamped it. Every command on a study writes
- * the Study, so the cut is the last change to any study or definition, and an unchanged project keeps its cut.
+ * A current export must hold all acknowledged work, even if a faster clock stamped it. Work on a study writes the
+ * Study, so the cut is the last change to any study, message or definition, and an unchanged project keeps its cut.
  */
 void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
     static const enum evd_index_number heads[] = {EVD_INDEX_forms, EVD_INDEX_profiles, EVD_INDEX_stages};
     static const struct evd_scan newest[] = {{.index = EVD_INDEX_changed_studies, .descending = true, .limit = 1},
+                                             {.index = EVD_INDEX_changed_messages, .descending = true, .limit = 1},
                                              {.index = EVD_INDEX_deleted_definitions, .descending = true, .limit = 1}};
     struct last_change *last = EVD_CALL_STATE(call, last_change);
     const struct evd_record *const *records;

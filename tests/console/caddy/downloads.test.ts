@@ -11,7 +11,6 @@ import { Review } from '../../http/support/review.js';
 import { body } from '../../http/support/screening.js';
 import { click, download, launch, sees, skip as noBrowser } from '../browser.js';
 import { startProxy, type Fault } from './proxy.js';
-import { studyTab } from '../study_page.js';
 
 const caddy = spawnSync('caddy', ['version'], { encoding: 'utf8' });
 const skip = caddy.error ? 'needs caddy: sh deploy/bootstrap check-full' : noBrowser;
@@ -85,7 +84,6 @@ test('the console saves a whole download, and reports a cut or damaged one', { s
   const project = `${proxy.url}/app/#/projects/${review.project}`;
   fault = 'none';
   await page.goto(`${project}/studies/${review.studies[0]}?token=${review.admin.token}`);
-  await studyTab(page, 'Full text');
   assert.ok((await download(page, page, 'Download')) === report.toString());
   for (const [kind, message] of [
     ['cut', 'The download was cut short'],

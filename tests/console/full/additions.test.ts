@@ -381,6 +381,6 @@ story('an extracted study shows the unit and the subgroups that were published s
 story('removing a study names the plot that it leaves', async () => {
   const { review, ada } = await finishedReview(listing({ Pain: pain('mm') }));
   const page = await show(review, ada, `studies/${review.studies[0]}`);
-  await click(page, 'Remove');
+  await click(page, 'More for this study › Remove');
   await sees(page.getByRole('dialog'), /This study is in the plot “Pain.*Removing it changes/);
 });

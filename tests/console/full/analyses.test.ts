@@ -299,7 +299,7 @@ story('somebody who may not correct a study queries it, which takes it out of th
   await plotRow(page, 'Baker').press('Enter');
   for (const name of ['Change', 'raise a query', 'Query']) await click(page, name);
   await enter(page, 'What seems wrong?', 'Table 2 says otherwise');
-  await page.waitForURL(/queries$/);
+  await sees(page, 'question an answer');
   await visit(page, 'Analyses');
   await pooled(page, '1 study');
   await click(listed(page, 'Baker'), 'Open the study');

@@ -33,13 +33,13 @@ story(
     await click(bens, 'Query');
     await bens.getByLabel('What seems wrong?').fill('Table 1 says 41');
     await click(bens, 'Send the query');
-    await sees(bens, '“Table 1 says 41”');
-    await visit(page, 'Queries');
-    await click(page, 'Answer');
+    await sees(bens, 'Table 1 says 41');
+    await visit(page, 'Inbox');
+    await click(page, 'Open the discussion › The answer stands');
     await page.getByLabel('Your reply').fill('One withdrew');
     await sees(page, 'Participants: 40');
     await audit(page, 'leading-queries');
-    await click(page, 'The answer stands');
+    await click(page, 'Reject the query');
     await sees(page, 'Reply: One withdrew');
     assert.equal((await body(admin.get(`${taskPath(review)}/gold`))).state, 'current');
 
@@ -53,9 +53,10 @@ story(
     await bens.getByLabel('Why is it needed?').fill('An erratum');
     await click(bens, 'Send the request');
     await sees(bens, '“An erratum”');
-    await visit(page, 'Change requests');
+    await visit(page, 'Inbox');
+    await click(page, 'Open the discussion');
     await click(page, 'Accept');
-    await sees(page, /^Accepted$/);
+    await sees(page, 'Accepted by you');
     assert.equal((await body(ben.get(review.session()))).answers[0].value, 41);
   },
 );

@@ -166,19 +166,18 @@ story('a lead runs a screening stage: a merge conflict, retrieval, a batch and a
   await sees(page, 'All studies for all reviewers');
 
   await body(admin.finish(`${screening.path}/complete`, { body: { force: true } }));
-  const bens = await open(ben, `/projects/${review.project}/changes`);
-  await bens.getByRole('searchbox').fill('shifts');
-  await click(bens, 'Find');
-  await click(bens.getByRole('main'), 'Screening');
+  const bens = await open(ben, `/projects/${review.project}/studies/${shifts}`);
+  await click(bens, 'Request a change');
   await bens.getByLabel('The change').selectOption({ label: 'Vote to exclude' });
   await bens.getByLabel('Why is it needed?').fill('I misread it');
   await click(bens, 'Send the request');
   await sees(bens, '“I misread it”');
-  await visit(page, 'Change requests');
+  await visit(page, 'Inbox');
+  await click(page, 'Open the discussion');
   await sees(page, 'Vote to exclude');
   await audit(page, 'leading-changes');
   await click(page, 'Accept');
-  await sees(page, /^Accepted$/);
+  await sees(page, 'Accepted by you');
   assert.equal((await screening.read(admin, shifts)).outcome!.finalResult, 'Excluded');
 });
 

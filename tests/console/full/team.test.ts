@@ -26,6 +26,7 @@ import { voteByKeys } from '../keyboard.js';
 import { unfoldExports } from '../exports.js';
 import { TestProvider } from '../provider.js';
 import { SAMPLE_QUESTIONS } from '../sample_form.js';
+import { stageStep } from '../study_page.js';
 
 const TRIAL = `Nurse-led education for adults with asthma ${MARKUP}`;
 const POPULATION = `Adults in primary care, typed during the outage ${MARKUP}`;
@@ -182,7 +183,7 @@ async function screenAndAdjudicate() {
   await screen(ben, 'Full text', { 'Nurse-led': 'i', Breathing: 'i' });
   await visit(ben, 'Studies');
   await ben.getByText('Breathing').click();
-  await click(card(ben, 'Full text'), 'Change');
+  await click(stageStep(ben, 'Full text'), 'Change');
   await click(ben, 'Exclude E');
   await sees(ben, 'Choose a reason');
   await audit(ben, 'screening-refused');

@@ -76,6 +76,8 @@ export const POST_LABELS = {
   '/stages/{stage}/studies/{study}/skip': 'Skip a study',
   '/studies/batch': 'Add a study',
   '/studies/{study}/correction': 'Correct a study’s details',
+  '/studies/{study}/discussion': 'Write in a study’s discussion',
+  '/studies/{study}/discussion/remove': 'Remove a message',
   '/studies/{study}/forms/{form}/gold/retract': 'Retract final answers',
   '/studies/{study}/forms/{form}/queries': 'Raise a query',
   '/studies/{study}/forms/{form}/queries/{concern}/claim': null,

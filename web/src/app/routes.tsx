@@ -66,6 +66,8 @@ export const MENU: MenuEntry[] = [
         below: [
           { path: 'studies/:study', page: reviewing('StudyPage') },
           { path: 'included', page: reviewing('IncludedRedirect') },
+          { path: 'queries/:stage/:study', page: reviewing('RaiseQueryPage') },
+          { path: 'changes/:stage/:study', page: reviewing('RequestChangePage') },
           { path: 'screen-list/:stage', page: ScreenListPage },
         ],
       },
@@ -172,14 +174,6 @@ export const MENU: MenuEntry[] = [
         isNeeded: hasForms,
         below: [{ path: 'reconcile/:stage/:study', page: reviewing('ComparePage') }],
       },
-      {
-        name: 'Queries',
-        icon: 'question',
-        path: 'queries',
-        page: reviewing('QueriesPage'),
-        isNeeded: (review) => extracts(review) || (review.hasForms && review.hasRole('queryReviewer')),
-        below: [{ path: 'queries/:stage/:study', page: reviewing('RaiseQueryPage') }],
-      },
     ],
   },
   {
@@ -262,13 +256,15 @@ export const MENU: MenuEntry[] = [
     icon: 'inbox',
     isApart: true,
     places: [
-      { name: 'Inbox', icon: 'inbox', path: 'inbox', page: reviewing('InboxPage') },
       {
-        name: 'Change requests',
-        icon: 'edit',
-        path: 'changes',
-        page: reviewing('ChangeRequestsPage'),
-        below: [{ path: 'changes/:stage/:study', page: reviewing('RequestChangePage') }],
+        name: 'Inbox',
+        icon: 'inbox',
+        path: 'inbox',
+        page: reviewing('InboxPage'),
+        below: [
+          { path: 'queries', page: movedTo('inbox') },
+          { path: 'changes', page: movedTo('inbox') },
+        ],
       },
     ],
   },

@@ -16,5 +16,6 @@ export function useMenuCounts(place: string | undefined): Counts {
   const problems = useRef<number>();
   if (!overview.value?.steps.some(({ kind, partial }) => kind === 'checks' && partial))
     problems.current = counts['checks'];
-  return { checks: problems.current, ...counts, inbox: inbox.value?.unread };
+  // An open query or change request usually has an unread notice too, so the two are not added.
+  return { checks: problems.current, ...counts, inbox: Math.max(counts['inbox'] ?? 0, inbox.value?.unread ?? 0) };
 }

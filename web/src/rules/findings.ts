@@ -94,9 +94,9 @@ export function remedyOf({ key, kind, studies, studyCount, analysisId }: Finding
     case 'synthesisWithoutResult':
       return { label: 'Open the synthesis', path: ['syntheses', analysisId!] };
     case 'goldQueried':
-      return { label: 'Open the queries', path: ['queries'] };
+      return { label: 'Open the queries', path: ['inbox'] };
     case 'changeRequests':
-      return { label: 'Open the requests', path: ['changes'], needsAdmin: true };
+      return { label: 'Open the requests', path: ['inbox'], needsAdmin: true };
     case 'noGold':
       return { label: 'Compare and finalise them', path: ['comparisons'] };
     case 'conflict':

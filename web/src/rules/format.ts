@@ -17,3 +17,12 @@ export function titleOf(study: { title?: string | null; retracted?: boolean; ret
 
 export const toggled = <T>(items: T[], item: T): T[] =>
   items.includes(item) ? items.filter((other) => other !== item) : [...items, item];
+
+/** "Morwick 2022", from authors such as "Morwick, A.; Tarn, B." or "Morwick AB, Tarn B". Empty if neither is known. */
+export function authorYear({ authors, year }: { authors?: string | null; year?: number | null }): string {
+  const surname = authors
+    ?.split(/[;,]/)[0]!
+    .trim()
+    .replace(/(\s+(\p{Lu}\.?){1,3})+$/u, '');
+  return [surname, year].filter(Boolean).join(' ');
+}

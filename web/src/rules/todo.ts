@@ -41,7 +41,7 @@ export function remedyOf({ kind, step, stageId, studyId, investigatorId }: Todo)
     case 'comparisons':
       return onPage('Compare', 'comparisons');
     case 'queries':
-      return onPage('See the queries', 'queries');
+      return onPage('See the queries', 'inbox');
     case 'corrections':
     case 'outdated':
     case 'findings':
@@ -49,7 +49,7 @@ export function remedyOf({ kind, step, stageId, studyId, investigatorId }: Todo)
     case 'ratings':
       return onPage('Review the ratings', 'findings');
     case 'changeRequests':
-      return onPage('See the requests', 'changes');
+      return onPage('See the requests', 'inbox');
     case 'frozen':
       return onPage('Reopen the stage', 'stages', `stages/${stageId}`);
     case 'unopened':

@@ -12,6 +12,8 @@ export function RemedyLink({ error }: { error: unknown }) {
   const remedy = remedyOf(error.result.problem ?? error.result, project.hasRole);
   if (!remedy) return null;
   const study = remedy.path === 'changes' && OPEN_STUDY.exec(location.hash)?.[1];
-  const href = study ? project.link(remedy.path, study) : project.link(remedy.path);
+  // A change is requested for one study, on its page.
+  const page = remedy.path === 'changes' ? 'studies' : remedy.path;
+  const href = study ? project.link(remedy.path, study) : project.link(page);
   return href === location.hash ? null : <a href={href}>{remedy.label}</a>;
 }

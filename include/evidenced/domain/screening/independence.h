@@ -58,6 +58,9 @@ enum evd_exposure_class evd_vote_class(const struct evd_membership *author, cons
 enum evd_exposure_class evd_version_access_class(const struct evd_membership *author, const struct evd_study *study,
                                                  evd_uuid form, const struct evd_form_session_version *base);
 
+/** Is `base` (NULL: none) a Complete, or an administrator's withdrawal, which may have ended a completed session? */
+bool evd_version_may_have_been_handed_in(const struct evd_form_session_version *base);
+
 /** Could the author ever read a colleague's answers to this form? Another form's version may share some of them. */
 bool evd_form_was_readable(const struct evd_membership *author, const struct evd_study *study, evd_uuid form);
 

@@ -29,8 +29,9 @@ struct evd_report_methods {
     struct evd_report *report;
     struct evd_decision_copy *decisions;
     struct evd_uuid_map counters;
-    struct evd_buffer *extracted; /* by form: the ids of its studies that have gold */
-    struct evd_uuid_map exposed;  /* by session: the first version for which its client declared an exposure */
+    struct evd_buffer *extracted;  /* by form: the ids of its studies that have gold */
+    struct evd_uuid_map contacted; /* the studies with a logged contact */
+    struct evd_uuid_map exposed;   /* by session: the first version for which its client declared an exposure */
 };
 
 /* The stage whose order and closure are described for a profile: a closed one if there is any. NULL without a stage. */
@@ -52,7 +53,8 @@ static struct evd_text reasons_of(const struct evd_profile_definition *definitio
     return evd_buffer_text(&labels);
 }
 
-struct evd_report_methods *evd_report_methods_new(struct evd_report *report, struct evd_decision_copy *decisions) {
+struct evd_report_methods *evd_report_methods_new(struct evd_call *call, struct evd_report *report,
+                                                  struct evd_decision_copy *decisions) {
     assert(report->rules != NULL);
     const struct evd_flow_rules *rules = report->rules;
     struct evd_arena *arena = report->totals;
@@ -61,6 +63,8 @@ struct evd_report_methods *evd_report_methods_new(struct evd_report *report, str
     draft->report = report;
     draft->decisions = decisions;
     evd_uuid_map_init(&draft->counters, arena, EXPECTED_COUNTERS);
+    evd_uuid_map_init(&draft->contacted, arena, 1);
+    evd_contacted_studies_read(call, &draft->contacted);
     methods->screening_count = rules->count;
     methods->screenings = EVD_NEW_ARRAY(arena, struct evd_methods_screening, rules->count);
     for (size_t i = 0; i < rules->count; i++) {
@@ -170,6 +174,7 @@ static void add_study(struct evd_call *call, struct evd_report_methods *draft, c
     if (is_removed) screened.removed = NULL;
     const struct evd_position_facts facts = evd_position_facts_of(report->workflow, &screened, arena);
     if (!is_removed) add_to_forms(draft, screened.base.id, &facts, arena);
+    evd_report_contacts_add(call, report, &draft->contacted, &screened);
     if (evd_report_is_previous(report, screened.base.id)) return;
     report->methods.removed += is_removed;
     report->methods.imported_records += screened.origin != NULL;

@@ -40,9 +40,17 @@ void evd_report_lists_begin(struct evd_report *report);
 void evd_report_lists_add(struct evd_report *report, struct evd_cut_studies studies);
 void evd_report_lists_finish(struct evd_call *call, struct evd_report *report);
 
-struct evd_report_methods *evd_report_methods_new(struct evd_report *report, struct evd_decision_copy *decisions);
+struct evd_report_methods *evd_report_methods_new(struct evd_call *call, struct evd_report *report,
+                                                  struct evd_decision_copy *decisions);
 void evd_report_methods_add(struct evd_call *call, struct evd_report_methods *draft, struct evd_cut_studies studies);
 void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods *draft);
+
+/** Adds the studies that have a logged contact with their authors to the set. */
+void evd_contacted_studies_read(struct evd_call *call, struct evd_uuid_map *studies);
+
+/** Counts the study, as it was at the cut, in the methods' contacts. Reads only for one that is in that set. */
+void evd_report_contacts_add(struct evd_call *call, struct evd_report *report, const struct evd_uuid_map *contacted,
+                             const struct evd_study *study);
 
 struct evd_report_checks *evd_report_checks_new(struct evd_call *call, const struct evd_report *report);
 void evd_report_checks_add(struct evd_call *call, struct evd_report_checks *reading, struct evd_cut_studies studies);

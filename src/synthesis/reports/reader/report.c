@@ -234,7 +234,8 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
     if (has_any(report, EVD_REPORT_LISTS)) evd_report_lists_begin(report);
     struct evd_copy_walk *studies = evd_report_study_walk(call, report);
     if (has_any(report, EVD_REPORT_METHODS))
-        walk.methods = evd_report_methods_new(report, evd_decision_copy_new(call, report, evd_copy_walk_id(studies)));
+        walk.methods =
+            evd_report_methods_new(call, report, evd_decision_copy_new(call, report, evd_copy_walk_id(studies)));
     if (has_any(report, EVD_REPORT_CHECKS)) report->checks = evd_report_checks_new(call, report);
     for (struct evd_records batch; evd_copy_walk_next(studies, &batch);)
         add_studies(&walk, batch);

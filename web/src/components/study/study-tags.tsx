@@ -8,7 +8,9 @@ import { ErrorNote } from '../../ui/layout';
 import { useRead, useGet } from '../../api/query';
 
 /** `loaded` are its tags, if they have just been read. */
-export function StudyTags({ study, loaded }: { study: string; loaded?: Schemas['TagView'][] }) {
+type Props = { study: string; loaded?: Schemas['TagView'][]; hidesForm?: boolean };
+
+export function StudyTags({ study, loaded, hidesForm }: Props) {
   const { api, link, archived, hasRole } = useProject();
   const read = useRead(
     ['study tags', study],
@@ -59,7 +61,7 @@ export function StudyTags({ study, loaded }: { study: string; loaded?: Schemas['
           </span>
         ))}
       </div>
-      {!archived && (
+      {!archived && !hidesForm && (
         <form
           class="row tight"
           onSubmit={(event) => {

@@ -26,6 +26,7 @@ import { TableReader } from '../../components/answers/grid/table-reader';
 import { FigureReader } from '../../components/figures/figure-reader';
 import { hasImportedAnswers } from '../../components/study/imported-answers';
 import { Pane } from '../../components/viewer/pane';
+import { DiscussionButton } from '../../components/discussion/discussion-button';
 import { Workspace } from '../../components/viewer/workspace';
 import { AcceptedQueries } from './accepted-queries';
 import { FindingNote } from './finding-note';
@@ -306,7 +307,12 @@ export function ComparePage({ stage, study }: { stage: Schemas['StageView']; stu
       </Page>
     );
   return (
-    <Workspace kind="form" study={page.value?.record} {...heading}>
+    <Workspace
+      kind="form"
+      study={page.value?.record}
+      actions={<DiscussionButton study={study} stage={stage.id} />}
+      {...heading}
+    >
       <Loaded from={page}>{(opened) => <Editor stage={stage.id} opened={opened} reopen={page.reload} />}</Loaded>
     </Workspace>
   );

@@ -23,6 +23,7 @@ import { Badge, ErrorNote, Loaded, Note } from '../../ui/layout';
 import { TableReader } from '../../components/answers/grid/table-reader';
 import { FigureReader } from '../../components/figures/figure-reader';
 import { Pane } from '../../components/viewer/pane';
+import { DiscussionButton } from '../../components/discussion/discussion-button';
 import { Workspace } from '../../components/viewer/workspace';
 import { holdClaim } from '../../components/study/claim';
 import { AnswerSource } from './answer-source';
@@ -238,6 +239,7 @@ export function ExtractPage(props: Props) {
       kind="form"
       study={page.value?.record}
       title={props.stage.name}
+      actions={<DiscussionButton study={props.study} stage={props.stage.id} />}
       lead="Your answers are stored as you type. Complete the form to hand it in."
     >
       <Loaded from={page}>{(opened) => <Editor {...props} opened={opened} />}</Loaded>

@@ -2,6 +2,7 @@ import { bodyOf, ok } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { POLL_MS, useInbox, useNotices } from './use-inbox';
 import { NoticeLine } from './notice-line';
+import { OpenItems } from './open-items';
 import { resolutionOf } from './notices';
 import { Button } from '../../ui/controls';
 import { useRead } from '../../api/query';
@@ -41,6 +42,7 @@ export function InboxPage() {
         </>
       }
     >
+      <OpenItems />
       <Card>
         <PagedList load={load} refetchInterval={POLL_MS} empty="You have no notices.">
           {(notice) => (

@@ -6,8 +6,8 @@ type Notice = Schemas['NoticeView'];
 /** `path` is below the project. */
 export type NoticeText = { sentence: string; path?: string };
 
-/** `stage` is the quoted name of the stage concerned. */
-const NOTICES: Partial<Record<Schemas['NoticeKind'], (stage: string) => NoticeText>> = {
+/** `stage` is the quoted name of the stage concerned, and `study` the path of the study's page. */
+const NOTICES: Partial<Record<Schemas['NoticeKind'], (stage: string, study: string) => NoticeText>> = {
   assigned: () => ({ sentence: 'You were asked to compare the extractions of a study', path: 'comparisons' }),
   assignmentReleased: () => ({ sentence: 'A comparison is no longer assigned to you' }),
   assignmentExpiring: () => ({ sentence: 'A comparison that is assigned to you is due soon', path: 'comparisons' }),
@@ -18,14 +18,17 @@ const NOTICES: Partial<Record<Schemas['NoticeKind'], (stage: string) => NoticeTe
     path: 'extraction',
   }),
   reviewReturned: () => ({ sentence: 'The extraction that you asked for is complete', path: 'comparisons' }),
-  queryRaised: () => ({ sentence: 'A final answer was queried', path: 'queries' }),
-  queryResolved: () => ({ sentence: 'Your query was answered', path: 'queries' }),
-  queryAddressed: () => ({
+  queryRaised: (_, study) => ({ sentence: 'A final answer was queried', path: study }),
+  queryResolved: (_, study) => ({ sentence: 'Your query was answered', path: study }),
+  queryAddressed: (_, study) => ({
     sentence: 'The final answer that you queried was changed',
-    path: 'queries?state=addressed',
+    path: study,
   }),
-  changeRequested: () => ({ sentence: 'A reviewer asks to change their work in a completed stage', path: 'changes' }),
-  changeDecided: () => ({ sentence: 'Your change request was decided', path: 'changes' }),
+  changeRequested: (_, study) => ({
+    sentence: 'A reviewer asks to change their work in a completed stage',
+    path: study,
+  }),
+  changeDecided: (_, study) => ({ sentence: 'Your change request was decided', path: study }),
   stageCompleted: (stage) => ({ sentence: `${stage} is completed` }),
   stageAdopted: (stage) => ({
     sentence: `${stage} was moved in from another tool and is open for work`,
@@ -47,6 +50,7 @@ export function noticeText(notice: Notice, stages: Schemas['StageView'][], resul
   if (notice.retraction) return { sentence: 'A study of this review has been retracted', path: 'retractions' };
   if (notice.reminder) return { sentence: notice.message, path: 'overview' };
   if (notice.flaggedFile) return { sentence: notice.message, path: `studies/${notice.studyId}` };
+  if (notice.discussion) return { sentence: notice.message, path: `studies/${notice.studyId}` };
   if (notice.namesake) return { sentence: notice.message, path: 'team' };
   if (notice.consensus) {
     const subject = notice.consensus.decisionId ? 'the votes' : 'the final answers';
@@ -71,11 +75,16 @@ export function noticeText(notice: Notice, stages: Schemas['StageView'][], resul
       sentence: `${stage} is completed, but a study with finished work has left it`,
       path: notice.studyId ? `studies/${notice.studyId}` : 'stages',
     };
-  return NOTICES[notice.kind]?.(stage) ?? { sentence: notice.message };
+  return (
+    NOTICES[notice.kind]?.(stage, notice.studyId ? `studies/${notice.studyId}` : 'inbox') ?? {
+      sentence: notice.message,
+    }
+  );
 }
 
 /** The badge of a notice that needs no more action. */
-export function resolutionOf({ consensus }: Notice): string {
+export function resolutionOf({ consensus, discussion }: Notice): string {
+  if (discussion) return 'Removed';
   if (!consensus) return 'Resolved';
   return consensus.reopened ? 'Decided again' : 'Reopened or replaced';
 }

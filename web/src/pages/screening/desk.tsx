@@ -11,6 +11,7 @@ import { useBallot, type BallotOptions } from '../../components/votes/ballot';
 import { BallotFields } from '../../components/votes/ballot-fields';
 import type { Highlights } from '../../components/study/highlights';
 import { CriteriaChange } from './criteria-change';
+import { DeskDiscussion } from './desk-discussion';
 import { HighlightsCard } from './highlights-card';
 import { Icon } from '../../ui/icon';
 import { useShortcuts } from '../../ui/shortcuts';
@@ -57,6 +58,7 @@ export function Desk({ study, tags, highlights, status, votes, voterOfReason, ch
   const notes = (
     <>
       <CriteriaChange profile={options.profile} />
+      <DeskDiscussion study={study.id} profile={options.profile.id} />
       {children}
     </>
   );

@@ -25,7 +25,7 @@ const BLOCKERS: Record<Schemas['BlockerKind'], string> = {
 
 /** Where a blocker is resolved. */
 function pageOf(stage: Schemas['StageView'], kind: Schemas['BlockerKind'], study?: string): string[] {
-  if (kind === 'changeRequest') return ['changes'];
+  if (kind === 'changeRequest') return study ? ['studies', study] : ['inbox'];
   if (kind === 'claim' || !study) return ['stages', stage.id];
   return kind === 'conflict' ? ['adjudicate', stage.id, study] : ['studies', study];
 }

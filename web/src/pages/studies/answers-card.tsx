@@ -56,7 +56,7 @@ export function AnswersCard({ stage, study }: { stage: Stage; study: Study }) {
                 ?.filter(({ target }) => target.revision === answer.revision)
                 .map(({ message }) => (
                   <small>
-                    <a href={link('queries')}>Query:</a> {message}
+                    <a href={link('studies', study.id)}>Query:</a> {message}
                   </small>
                 ))}
             </li>

@@ -69,7 +69,8 @@ struct evd_methods {
     struct evd_methods_screening *screenings;
     struct evd_methods_form *forms;
     size_t screening_count, form_count;
-    int64_t removed;          /* studies, after their first vote */
+    int64_t removed;                        /* studies, after their first vote */
+    int64_t authors_asked, authors_replied; /* studies, by the contacts logged in their discussions */
     int64_t imported_records; /* all that came with the file. The flow may count them as from an unnamed database */
     int64_t imported;         /* reports that are included or excluded as the imported file had them */
 };

@@ -384,7 +384,14 @@ void evd_methods_write_collection(const struct evd_methods *methods, struct evd_
         evd_builder_end_supplement(builder);
     }
     evd_prose_lines(builder, contact);
-    if (evd_prose_is_blank(contact))
+    if (methods->authors_asked > 0) {
+        evd_builder_paragraph(builder);
+        evd_builder_print(builder, "We contacted the authors of %s, and had a reply for %s. ",
+                          evd_prose_count(builder, methods->authors_asked, "study", "studies"),
+                          methods->authors_replied == 0
+                              ? "none"
+                              : evd_prose_count(builder, methods->authors_replied, "study", "studies"));
+    } else if (evd_prose_is_blank(contact))
         evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "Say whether and how the authors of the studies were contacted.");
     if (methods->form_count > 0) write_items(methods, builder);
 }

@@ -19,7 +19,7 @@ export function RaiseQueryPage({ stage, study }: { stage: Schemas['StageView']; 
   async function raise(revision: string, data: FormData) {
     const query = { revision, message: textOf(data, 'message') };
     await api.post('/studies/{study}/forms/{form}/queries', { study, form }, query);
-    navigate(link('queries'));
+    navigate(link('studies', study));
   }
 
   return (

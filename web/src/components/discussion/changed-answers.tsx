@@ -2,8 +2,8 @@
 import type { Schemas } from '@evidenced/client';
 import { nullIfMissing } from '../../api/project-api';
 import { useProject } from '../../api/context';
-import { AnswerText } from '../../components/answers/answer-text';
-import { RemovalText } from '../../components/answers/removal-text';
+import { AnswerText } from '../answers/answer-text';
+import { RemovalText } from '../answers/removal-text';
 import { FormTree, type Answer } from '../../rules/tree';
 import { Loaded } from '../../ui/layout';
 import { useRead } from '../../api/query';

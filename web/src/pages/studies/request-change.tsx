@@ -7,7 +7,7 @@ import { newInstanceId } from '../../rules/tree';
 import { Field, Form, textOf } from '../../ui/controls';
 import { useNavigate, useLoad } from '../../ui/hooks';
 import { Card, Loaded, Page } from '../../ui/layout';
-import { ChangeSummary } from './change-summary';
+import { ChangeSummary } from '../../components/discussion/change-summary';
 import { StudyLink } from '../../components/study/study-link';
 
 type Props = { stage: Schemas['StageView']; study: string };
@@ -69,7 +69,7 @@ export function RequestChangePage({ stage, study }: Props) {
   async function send(data: FormData) {
     const request = { studyId: study, reason: textOf(data, 'reason'), change: change! };
     await api.post('/stages/{stage}/change-requests', { stage: stage.id }, request);
-    navigate(link('changes'));
+    navigate(link('studies', study));
   }
 
   return (

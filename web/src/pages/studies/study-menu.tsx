@@ -1,9 +1,10 @@
 // What an administrator can do to a study's record.
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
-import { StudyLink } from '../../components/study/study-link';
+import { StudyTitle } from '../../components/study/study-link';
 import { Button } from '../../ui/controls';
-import { Card } from '../../ui/layout';
+import { MoreMenu } from '../../ui/more-menu';
 import { CorrectDialog } from './correct-dialog';
 import type { Study } from '../../components/study/filters';
 import { PlotWarning } from '../../components/plots/plot-warning';
@@ -12,30 +13,30 @@ import { ReasonDialog } from '../../ui/reason-dialog';
 
 type Task = 'correct' | 'merge' | 'remove' | 'restore' | { split: string };
 
-export function ManageCard({ study }: { study: Study }) {
+export function StudyMenu({ study }: { study: Study }) {
   const { api } = useProject();
   const [task, setTask] = useState<Task>();
   const ids = { study: study.id };
   const close = () => setTask(undefined);
-  const offer = (label: string, offered: Task) => <Button onClick={() => setTask(offered)}>{label}</Button>;
+  const offer = (label: ComponentChildren, offered: Task) => <Button onClick={() => setTask(offered)}>{label}</Button>;
   const split = async (alias: string, reason: string) =>
     api.succeeded((await api.post('/studies/{study}/split', { study: alias }, { reason })).id);
   return (
-    <Card title="Record">
-      <div class="row tight">
+    <>
+      <MoreMenu of="this study">
         {study.removed?.mergedInto && offer('Split', { split: study.id })}
         {study.removed && !study.removed.mergedInto && offer('Restore', 'restore')}
         {!study.removed && [offer('Correct', 'correct'), offer('Merge', 'merge'), offer('Remove', 'remove')]}
-      </div>
-      {!study.removed &&
-        study.aliases?.map((alias) => (
-          <div key={alias} class="row">
-            <small class="grow">
-              Merged duplicate: <StudyLink study={alias} />
-            </small>
-            {offer('Split', { split: alias })}
-          </div>
-        ))}
+        {!study.removed &&
+          study.aliases?.map((alias) =>
+            offer(
+              <span>
+                Split off “<StudyTitle study={alias} />”
+              </span>,
+              { split: alias },
+            ),
+          )}
+      </MoreMenu>
       {task === 'correct' && <CorrectDialog study={study} onClose={close} />}
       {task === 'merge' && <MergeDialog study={study.id} onClose={close} />}
       {task === 'remove' && (
@@ -67,6 +68,6 @@ export function ManageCard({ study }: { study: Study }) {
           onClose={close}
         />
       )}
-    </Card>
+    </>
   );
 }

@@ -1,0 +1,41 @@
+import { createPortal } from 'preact/compat';
+import { useContext, useState } from 'preact/hooks';
+import { Dialog } from '../../ui/dialog';
+import { Icon } from '../../ui/icon';
+import { useShortcuts } from '../../ui/shortcuts';
+import { LazyDiscussion, useDiscussion, type DiscussionProps } from './use-discussion';
+
+type Props = DiscussionProps & {
+  /** Reads nothing until it is opened, for screening, where each request delays the next study. */
+  hidesCount?: boolean;
+};
+
+/** Opens the study's discussion over the page, also on D. */
+export function DiscussionButton({ study, stage, hidesCount }: Props) {
+  const Discussion = useContext(LazyDiscussion);
+  const [opened, setOpened] = useState<DiscussionProps>();
+  const { value } = useDiscussion(study, !hidesCount);
+  const entries = value && !hidesCount ? value.messages.length + value.queries.length + value.changeRequests.length : 0;
+  const open = () => setOpened({ study, stage });
+  useShortcuts({ d: open });
+  return (
+    <>
+      <button type="button" class="quiet opens-discussion" aria-keyshortcuts="D" title="Discussion (D)" onClick={open}>
+        <Icon name="note" /> <span>Discussion</span> {entries > 0 && <b class="badge">{entries}</b>}
+      </button>
+      {/* A header's styles must not reach it. */}
+      {opened &&
+        createPortal(
+          <Dialog title="Discussion" onClose={() => setOpened(undefined)}>
+            <form method="dialog" class="closes-discussion">
+              <button class="quiet" aria-label="Close the discussion">
+                <Icon name="cross" />
+              </button>
+            </form>
+            <Discussion {...opened} />
+          </Dialog>,
+          document.body,
+        )}
+    </>
+  );
+}

@@ -1,0 +1,13 @@
+import { useProject } from '../../api/context';
+import { DiscussionButton } from '../../components/discussion/discussion-button';
+import { Into } from '../../ui/slot';
+
+/** The header's button for the discussion of the study that is being screened. */
+export function DeskDiscussion({ study, profile }: { study: string; profile: string }) {
+  const stage = useProject().stages.find(({ profileId }) => profileId === profile);
+  return (
+    <Into slot="header">
+      <DiscussionButton study={study} stage={stage?.id} hidesCount />
+    </Into>
+  );
+}

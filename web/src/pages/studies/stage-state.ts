@@ -1,0 +1,42 @@
+// What a study's page says about one stage, from what the server lets the user see.
+import type { Stage, Study } from '../../components/study/filters';
+import { isIn, screeningIn } from '../../components/study/status';
+import type { Project } from '../../api/context';
+import { count, words } from '../../rules/format';
+import { choiceOf } from '../../rules/vote';
+
+export function votesText(study: Study, stage: Stage): string | undefined {
+  const screening = screeningIn(study, stage);
+  if (!stage.profileId || !(isIn(study, stage) || screening)) return undefined;
+  const isImported = screening?.outcome?.adjudicationId !== undefined && screening.outcome.inputs.length === 0;
+  const votes = isImported ? 'Imported with the project.' : `${count(screening?.voteCount ?? 0, 'vote')}.`;
+  return screening?.own ? `${votes} Yours: ${choiceOf(screening.own)}.` : votes;
+}
+
+export function formsText(study: Study, stage: Stage, hasImportedAnswers: boolean): string | undefined {
+  const form = study.forms.find(({ formId }) => formId === stage.formId);
+  if (!stage.formId || !(isIn(study, stage) || form)) return undefined;
+  const completed = `${form?.completed ?? 0} completed.`;
+  if (!form?.own) return completed;
+  if (hasImportedAnswers) return `${completed} One was imported with the project.`;
+  return `${completed} Yours: ${words(form.own.state).toLowerCase()}.`;
+}
+
+/** The ways into the study's work in this stage. `page` is followed by the stage and the study. */
+export function stageLinks(study: Study, stage: Stage, hasRole: Project['hasRole']): { page: string; label: string }[] {
+  if (!isIn(study, stage)) return [];
+  const { outcome, own } = screeningIn(study, stage) ?? {};
+  const isDecided = (result?: string) => result === 'Included' || result === 'Excluded';
+  const isResolved =
+    outcome?.adjudicationId !== undefined && outcome.inputs.length > 0 && !isDecided(outcome.candidateResult);
+  const reviews = hasRole('reviewer');
+  const links: [page: string, label: string, isOffered: unknown][] = [
+    ['screen', own ? 'Change' : 'Vote', stage.profileId && reviews],
+    ['adjudicate', 'Overrule', hasRole('admin') && !isResolved && isDecided(outcome?.finalResult)],
+    ['adjudicate', 'Change the decision', isResolved],
+    ['adjudicate', 'Resolve', hasRole('admin', 'reconciler') && outcome?.finalResult === 'Conflict'],
+    ['extract', 'Open the form', stage.formId && reviews],
+    ['changes', 'Request a change', stage.status === 'Completed' && reviews],
+  ];
+  return links.filter(([, , isOffered]) => isOffered).map(([page, label]) => ({ page, label }));
+}
