@@ -58,7 +58,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await click(page, 'Tag');
   await page.getByLabel('New tag').fill(MARKUP);
   await click(page, 'Add tag');
-  await sees(card(page, 'Tags'), 'private');
+  await sees(page.getByRole('group', { name: 'Tags' }), 'private');
   await click(page, 'More for this study › Correct');
   await dialog.getByLabel('Year').fill('2021');
   await dialog.getByLabel('DOI').fill('none');
