@@ -401,6 +401,7 @@ static void pin_sessions(void) {
                                             "get pinMap 1\n"
                                             "get sessionDraft 1\n"
                                             "scan formSession 1\n" ONE_STAGE "get taskEntry 1\n"
+                                            "scan studyMessage 1\n"
                                             "insert commandLedger 1\n"
                                             "insert formSessionVersion 1\n"
                                             "insert pinMap 1\n"

@@ -275,7 +275,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     struct quoted second = quote(imports_id(&run.last, "decisionId"));
     struct quoted base =
         quote(imports_id(&(struct reply){.body = json_object_get(run.last.body, "session")}, "versionId"));
-    step(&run, &evd_command_duplicate_unit, 1, 29, json_of(DUPLICATE, stage.text, base.text));
+    step(&run, &evd_command_duplicate_unit, 1, 30, json_of(DUPLICATE, stage.text, base.text));
     step(&run, &evd_command_list_work, 1, 10, NULL);
     step(&run, &evd_command_list_conflicts, 0, 9, NULL);
     step(&run, &evd_command_adjudicate, 0, 17, json_of("{" VOTE ",'inputs':[%s,%s]}", first.text, second.text));
