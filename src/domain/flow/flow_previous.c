@@ -1,7 +1,9 @@
 /* What an update's flow says of the previous version, and of the studies that came with the project. */
 #include "domain/flow/flow_tally.h"
 #include "evidenced/base/array.h"
+#include "evidenced/domain/overview/checklist.h"
 #include "evidenced/domain/stages/position.h"
+#include "evidenced/records/keys.h"
 
 #include <assert.h>
 
@@ -85,7 +87,9 @@ bool evd_tally_is_settled(const struct counted_study *study) {
 }
 
 void evd_tally_add_name(struct names *names, const struct counted_study *study, struct evd_arena *arena) {
-    if (study == NULL || study->name.size_bytes == 0 || names->count++ >= MAX_NAMED_STUDIES) return;
+    if (study == NULL) return;
+    evd_checklist_add_id(&names->ids, study->id);
+    if (study->name.size_bytes == 0 || names->count++ >= MAX_NAMED_STUDIES) return;
     if (names->count == 1) evd_buffer_init(&names->text, arena, EVD_KIB);
     evd_buffer_print(&names->text, "%s" EVD_TEXT_FMT, names->count > 1 ? "; " : "",
                      EVD_TEXT_ARG(evd_text_cut(study->name, NAMED_STUDY_BYTES)));
@@ -218,6 +222,7 @@ void evd_tally_finish_previous(struct evd_flow_tally *tally, struct drops drops)
             (struct evd_flow_concern){
                 .kind = EVD_WARNS_OF_UPDATE,
                 .cause = "changed",
+                .subject = evd_made_id("drops", drops.names.ids, drops.waiting.ids, 0),
                 .numbers = {studies.n, now[EVD_FLOW_DROPPED_STUDIES].n, reports.n, now[EVD_FLOW_DROPPED_REPORTS].n}},
             evd_text_print(
                 tally->arena,
@@ -232,6 +237,7 @@ void evd_tally_finish_previous(struct evd_flow_tally *tally, struct drops drops)
             tally,
             (struct evd_flow_concern){.kind = EVD_WARNS_OF_UPDATE,
                                       .cause = "recounted",
+                                      .subject = tally->previous.reincluded.ids,
                                       .numbers = {tally->previous.reopened, tally->previous.reincluded.count}},
             evd_text_print(tally->arena,
                            "Records of earlier searches that are counted again, because the previous version "

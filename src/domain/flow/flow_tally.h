@@ -51,6 +51,7 @@ struct counted_study {
 struct names {
     struct evd_buffer text;
     int64_t count;
+    evd_uuid ids; /* a digest of all of them */
 };
 
 struct evd_flow_tally {

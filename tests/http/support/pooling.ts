@@ -5,7 +5,13 @@ import type { Tree } from './results.js';
 
 type Study = () => Tree;
 
-function study(outcome: Tree, time: string, names: string[], controls: number, rows: (ids: string[]) => Tree[]): Study {
+export function study(
+  outcome: Tree,
+  time: string,
+  names: string[],
+  controls: number,
+  rows: (ids: string[]) => Tree[],
+): Study {
   return () => {
     const arms = names.map((arm, at) => ({ $id: randomUUID(), arm, control: at >= names.length - controls }));
     const result = { instances: rows(arms.map(({ $id }) => $id)).map((row) => ({ result: 'Result', ...row })) };

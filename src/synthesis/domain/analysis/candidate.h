@@ -85,6 +85,7 @@ struct evd_candidate {
     bool is_bare_twin;            /* neither it nor a twin states covariates; or it is one of an arm's described rows */
     struct evd_term participants; /* empty for everybody */
     struct evd_text missing_arms; /* of the two interventions, that it has no numbers for */
+    evd_uuid missing_arm_keys;    /* a digest of theirs */
     struct evd_obstacle obstacle;
     struct evd_meta_data data;
     unsigned conversions;            /* a set of evd_meta_conversion */
@@ -102,9 +103,10 @@ struct evd_candidate {
 struct evd_candidates {
     struct evd_candidate **items;
     size_t count;
-    struct evd_obstacle obstacle;    /* of the whole study; without one there is a candidate */
-    struct evd_text unanswered_arms; /* and results of the outcome that lack an answer that a restriction needs */
-    struct evd_candidate **unused;   /* beside the selected ones */
+    struct evd_obstacle obstacle; /* of the whole study; without one there is a candidate */
+    struct evd_obstacle
+        unanswered; /* names the arms and results of the outcome that lack an answer that a restriction needs */
+    struct evd_candidate **unused; /* beside the selected ones */
     size_t unused_count;
 };
 
@@ -189,9 +191,11 @@ void evd_analysis_study_explain(struct evd_analysis_study *study, struct evd_obs
                                 struct evd_arena *arena);
 void evd_analysis_study_note(struct evd_analysis_study *study, struct evd_text sentence, struct evd_arena *arena);
 
-/** Notes "LEAD DETAIL.", and makes the study a finding. `cause` is a static code, which is part of the finding's key.
+/**
+ * Notes "LEAD DETAIL.", and makes the study a finding. Its key has `cause`, a static code, and `subject`, which stands
+ * for what the detail names and may be nil.
  */
-void evd_analysis_study_warn(struct evd_analysis_study *study, const char *cause, const char *lead,
+void evd_analysis_study_warn(struct evd_analysis_study *study, const char *cause, evd_uuid subject, const char *lead,
                              struct evd_text detail, struct evd_arena *arena);
 
 bool evd_study_result_is_of_outcome(const struct evd_analysis_rules *rules, evd_uuid study,

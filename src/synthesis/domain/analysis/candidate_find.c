@@ -1,4 +1,5 @@
 #include "evidenced/base/array.h"
+#include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "synthesis/domain/analysis/candidate.h"
@@ -327,9 +328,9 @@ static void find_missing_arms(const struct search *search, struct evd_candidate 
         if (is_missing && placement->side == EVD_SIDE_COMPARATOR && !placement->is_apart &&
             search->rules->is_correlated)
             is_missing = !is_in_other_effect(search, candidate, arm);
-        if (is_missing)
-            candidate->missing_arms =
-                evd_names_join(candidate->missing_arms, ", ", arm->name.name, search->rules->arena);
+        if (!is_missing) continue;
+        candidate->missing_arms = evd_names_join(candidate->missing_arms, ", ", arm->name.name, search->rules->arena);
+        evd_checklist_add_id(&candidate->missing_arm_keys, arm->identity.key);
     }
 }
 
@@ -429,7 +430,7 @@ static struct evd_candidates find_all(const struct evd_analysis_rules *rules, co
     if (kept.count == 0)
         kept.obstacle = lack_of_candidates(&search);
     else if (subgroups == NULL)
-        kept.unanswered_arms = reporting_arms(&search, EVD_ELIGIBILITY_UNANSWERED).detail;
+        kept.unanswered = reporting_arms(&search, EVD_ELIGIBILITY_UNANSWERED);
     return kept;
 }
 

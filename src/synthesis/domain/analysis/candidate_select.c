@@ -1,3 +1,4 @@
+#include "evidenced/domain/overview/checklist.h"
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/analysis/candidate.h"
@@ -248,14 +249,16 @@ static bool is_covered(const struct evd_candidate *candidate, struct evd_candida
 static void note_controls(const struct evd_candidate *candidate, struct evd_analysis_study *study,
                           struct evd_arena *arena) {
     struct evd_text names = {0};
+    evd_uuid keys = evd_uuid_nil();
     size_t count = 0;
     for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next) {
         if (each->side != EVD_SIDE_COMPARATOR || !each->result->arm->is_control) continue;
         names = evd_names_join(names, ", ", each->result->arm->name.name, arena);
+        evd_checklist_add_id(&keys, each->result->arm->identity.key);
         count++;
     }
     if (count > 1)
-        evd_analysis_study_warn(study, "controlsCombined",
+        evd_analysis_study_warn(study, "controlsCombined", keys,
                                 "These controls are combined, which is wrong if each has its own experiment:", names,
                                 arena);
 }
@@ -286,10 +289,10 @@ static void note_subgroups(const struct evd_candidate *candidate, struct evd_can
     if (is_declared) note = "Its subgroups were declared to share no {subjects}.";
     if (count > 0) evd_analysis_study_note(study, evd_analysis_words(rules, note), arena);
     if (count > 1 && evd_candidate_is_among_sexes(candidate, (const struct evd_candidate *const *)all.items, all.count))
-        evd_analysis_study_warn(study, "subgroupAmongSexes",
+        evd_analysis_study_warn(study, "subgroupAmongSexes", candidate->first->key,
                                 "Its men and women include this subgroup, which counts twice:", candidate->name, arena);
     if (count > 1 && fabs(others - evd_candidate_size(candidate)) < 0.5)
-        evd_analysis_study_warn(study, "subgroupMayBeTotal",
+        evd_analysis_study_warn(study, "subgroupMayBeTotal", candidate->first->key,
                                 "One is as large as the others together, so they may count twice:", candidate->name,
                                 arena);
 }
@@ -343,7 +346,7 @@ static void note_selected(const struct evd_candidate *candidate, struct evd_cand
     }
     note_subgroups(candidate, all, study, rules);
     if (candidate->missing_arms.size_bytes > 0)
-        evd_analysis_study_warn(study, "missingArms",
+        evd_analysis_study_warn(study, "missingArms", candidate->missing_arm_keys,
                                 "Pooled without these arms, which have no usable result or no link to its control:",
                                 candidate->missing_arms, arena);
     if (!candidate->is_unknown_change || rules->better == 0) return;
@@ -353,7 +356,7 @@ static void note_selected(const struct evd_candidate *candidate, struct evd_cand
 
 static void note_unused(struct evd_candidate *candidate, struct evd_analysis_study *study, struct evd_arena *arena) {
     bool was_finding = study->is_finding;
-    evd_analysis_study_warn(study, "unusedResult", "Not used:", candidate->label, arena);
+    evd_analysis_study_warn(study, "unusedResult", candidate->first->key, "Not used:", candidate->label, arena);
     if (candidate->obstacle.reason != EVD_POOLED) evd_analysis_study_explain(study, candidate->obstacle, arena);
     candidate->is_unused = candidate->obstacle.reason != EVD_UNPOOLED_OUTSIDE_WINDOW;
     if (!candidate->is_unused) study->is_finding = was_finding;
@@ -381,7 +384,8 @@ static void note_deferred(struct evd_candidates all, bool has_choice, struct evd
         if (is_outranked || (!is_deferred && !each->is_selected)) continue;
         options.items[options.count++] = all.items[i];
         if (is_deferred && !(has_choice && is_covered(each, all, true)))
-            evd_analysis_study_warn(study, "deferredResult", "Not used unless it is chosen:", each->label, arena);
+            evd_analysis_study_warn(study, "deferredResult", each->first->key,
+                                    "Not used unless it is chosen:", each->label, arena);
     }
     if (options.count > 1) add_options(study, options, arena);
 }

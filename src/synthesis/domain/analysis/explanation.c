@@ -102,9 +102,10 @@ void evd_analysis_study_note(struct evd_analysis_study *study, struct evd_text s
     study->explanation = evd_names_join(said, " ", sentence, arena);
 }
 
-void evd_analysis_study_warn(struct evd_analysis_study *study, const char *cause, const char *lead,
+void evd_analysis_study_warn(struct evd_analysis_study *study, const char *cause, evd_uuid subject, const char *lead,
                              struct evd_text detail, struct evd_arena *arena) {
     evd_analysis_study_note(study, evd_text_print(arena, "%s " EVD_TEXT_FMT ".", lead, EVD_TEXT_ARG(detail)), arena);
     add_cause(study, cause);
+    evd_checklist_add_id(&study->subjects, subject);
     study->is_finding = true;
 }

@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/review_methods.h"
 #include "evidenced/synthesis/domain/conversion/unconverted.h"
@@ -79,7 +80,8 @@ static void note_unstated(const struct run *run, const struct evd_study_part *pa
     if (run->rules.definition->subgroups_within.value != 0 ||
         !evd_text_equal(part->subgroup.term.name, EVD_TEXT("Not stated")))
         return;
-    evd_analysis_study_warn(view, "unstatedSubgroup", "Its subgroup is", EVD_TEXT("not stated"), run->rules.arena);
+    evd_analysis_study_warn(view, "unstatedSubgroup", evd_uuid_nil(), "Its subgroup is", EVD_TEXT("not stated"),
+                            run->rules.arena);
 }
 
 /* A study that is entered without a subgroup, or under another name, would otherwise form one of its own unnoticed. */
@@ -88,7 +90,7 @@ static void note_unlisted(const struct run *run, const struct evd_study_part *pa
     if (definition->subgroups_within.value != EVD_WITHIN_PARTICIPANTS || definition->subgroups.count == 0 ||
         part->subgroup.listed != EVD_NOT_LISTED)
         return;
-    evd_analysis_study_warn(view, "unlistedSubgroup",
+    evd_analysis_study_warn(view, "unlistedSubgroup", part->subgroup.term.key,
                             "Is in none of the subgroups that this analysis lists, and is shown under:",
                             part->subgroup.term.name, run->rules.arena);
 }
@@ -117,10 +119,11 @@ static struct evd_analysis_study add_study(struct run *run, const struct evd_stu
             found.obstacle.reason = EVD_UNPOOLED_OTHER_SUBGROUP;
     }
     const struct evd_study_parts parts = evd_study_parts_of(&run->rules, study, found, &view);
-    if (found.unanswered_arms.size_bytes > 0)
-        evd_analysis_study_warn(&view, "unansweredArms",
-                                "Left out for lack of an answer by which this analysis is restricted:",
-                                found.unanswered_arms, run->rules.arena);
+    if (found.unanswered.name_count > 0)
+        evd_analysis_study_warn(
+            &view, "unansweredArms", evd_made_id("arms", study->id, evd_uuid_nil(), found.unanswered.name_count),
+            "Left out for lack of an answer by which this analysis is restricted:", found.unanswered.detail,
+            run->rules.arena);
     const struct evd_study_exclusion *exclusion = evd_uuid_map_get(&run->exclusions, study->id);
     if (exclusion != NULL) view.excluded_reports = exclusion->reports;
     if (parts.count == 0) return view;
@@ -347,6 +350,19 @@ struct warning {
     struct evd_text text; /* empty: there is none */
 };
 
+static const char *regression_cause(enum evd_meta_regression_status status) {
+    switch (status) {
+    case EVD_META_REGRESSION_FITTED: break;
+    case EVD_META_REGRESSION_NO_TOTAL: return "regressionWithoutTotal";
+    case EVD_META_REGRESSION_TOO_FEW_ROWS: return "regressionTooFewRows";
+    case EVD_META_REGRESSION_CONSTANT: return "constantModerator";
+    case EVD_META_REGRESSION_COLLINEAR: return "collinearModerator";
+    case EVD_META_REGRESSION_TOO_MANY_COEFFICIENTS: return "tooManyCoefficients";
+    case EVD_META_REGRESSION_NOT_CONVERGED: return "regressionNotConverged";
+    }
+    return NULL;
+}
+
 static struct warning warning_of(const struct run *run) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     const struct evd_pooling *pooling = run->pooling;
@@ -413,7 +429,7 @@ static struct warning warning_of(const struct run *run) {
             EVD_TEXT("There is no meta-regression, because the form does not ask one of its questions as a number "
                      "or a choice about the study, the experiment or the arm.")};
     const struct evd_text refusal = evd_pooling_regression_refusal(meta, run->rules.arena);
-    if (refusal.size_bytes > 0) return (struct warning){"noRegression", refusal};
+    if (refusal.size_bytes > 0) return (struct warning){regression_cause(meta->regression->status), refusal};
     if (meta->is_too_large_to_refit)
         return (struct warning){
             "notRefitted",

@@ -108,8 +108,8 @@ static void note_missed(const struct division *division) {
     struct evd_arena *arena = division->rules->arena;
     for (size_t i = 0; i < division->missed_count; i++) {
         const struct evd_study_part *part = &division->missed[i];
-        evd_analysis_study_warn(division->view, "notInSubgroup", "Not in the subgroup", part->subgroup.term.name,
-                                arena);
+        evd_analysis_study_warn(division->view, "notInSubgroup", part->subgroup.term.key, "Not in the subgroup",
+                                part->subgroup.term.name, arena);
         evd_analysis_study_explain(division->view, part->selected.obstacle, arena);
     }
 }
@@ -168,7 +168,7 @@ static void note_stale_choice(const struct division *division) {
     const struct evd_analysis_choice *choice = evd_analysis_choice_of(division->rules->definition, division->study->id);
     for (size_t i = 0; choice != NULL && i < choice->results.count; i++)
         if (!has_chosen(&division->parts, choice, i, division->rules->arena))
-            evd_analysis_study_warn(division->view, "staleChoice",
+            evd_analysis_study_warn(division->view, "staleChoice", evd_uuid_nil(),
                                     "The result that was chosen no longer applies:", choice->results.items[i],
                                     division->rules->arena);
 }

@@ -52,9 +52,9 @@ static void check_names(struct evd_checks *checks, const struct evd_analysis_res
     for (size_t i = 0; i < result->unclear_names.count; i++) {
         const struct evd_unclear_name *each = &result->unclear_names.items[i];
         const bool is_of_study = !evd_uuid_is_nil(each->study);
-        evd_uuid key = each->subjects;
+        /* Only what reads the same is a repeat: two typed names can have the same subjects. */
+        evd_uuid key = evd_checklist_fact(each->text);
         evd_checklist_add_id(&key, is_of_study ? each->study : analysis->id);
-        evd_checklist_add_fact(&key, evd_text_from(each->cause));
         if (evd_uuid_map_get(seen, key) != NULL) continue;
         evd_uuid_map_put(seen, key, seen);
         note(checks, analysis, is_of_study ? EVD_TEXT("") : analysis->definition->name,

@@ -189,11 +189,11 @@ struct evd_obstacle evd_study_parts_check_signs(const struct evd_study_parts *pa
                 return (struct evd_obstacle){.reason = EVD_UNPOOLED_SHARED_SIGN};
         }
     if (contradicted != NULL)
-        evd_analysis_study_warn(view, "signContradicted",
+        evd_analysis_study_warn(view, "signContradicted", contradicted->first->key,
                                 "The sign of its conversion goes against the direction that is recorded for:",
                                 contradicted->first->outcome.name, rules->arena);
     if (first != NULL && siblings_of(first, rules) == UNANSWERED_SIBLINGS)
-        evd_analysis_study_warn(view, "signUnconfirmed",
+        evd_analysis_study_warn(view, "signUnconfirmed", first->first->key,
                                 "It has several converted outcomes. Check that its sign is that of:", first->label,
                                 rules->arena);
     return none;
