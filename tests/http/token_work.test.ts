@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { Browser, ORIGIN, operatorLink } from './support/browser.js';
 import { Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { approve } from './support/gold.js';
+import { approve, choose, reconcile, taskPath } from './support/gold.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
@@ -67,4 +67,33 @@ test('answers that a token saved stay marked when their author completes them', 
   await approve(review);
   assert.match(await section(review, 'collection'), /sent answers with a personal token \(n = 1\)/);
   assert.doesNotMatch(await section(review, 'collection'), /two reviewers|independently|no usable answers/);
+});
+
+test('final answers that a token sent are not called a person’s', async () => {
+  const review = await Review.ready(daemon, 1, { target: 2 });
+  const [, script] = await memberWithScript(review);
+  for (const randomised of [true, false]) {
+    const reviewer = await review.member('reviewer');
+    await body(reviewer.post(`${review.session()}/complete`, review.body({ randomised })));
+  }
+  await reconcile(script, taskPath(review), choose({ randomised: false }));
+  assert.match(await section(review, 'collection'), /two reviewers.*sent answers with a personal token \(n = 1\)/s);
+  assert.doesNotMatch(await section(review, 'collection'), /settled|resolved/);
+});
+
+test('a change request is marked by how its author sent it, and not by its approval', async () => {
+  for (const isByToken of [false, true]) {
+    const review = await Review.create(daemon);
+    const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+    await review.addStudies([{ title: 'A' }]);
+    const studyId = review.studies[0]!;
+    const [ada, script] = await memberWithScript(review);
+    const { decisionId } = await body(screening.decide(ada, studyId, 'include'));
+    await body(review.admin.finish(`${screening.path}/complete`, { body: {} }));
+    const change = { decide: { profileVersion: 1, decision: 'exclude', baseDecision: decisionId } };
+    const request = { studyId, reason: 'Not randomised', change };
+    const { id } = await body((isByToken ? script : ada).post(`${screening.path}/change-requests`, request));
+    await body(review.admin.post(`${review.path}/change-requests/${id}/approve`, {}));
+    assert.equal((await section(review, 'selection')).includes('personal token (n = 1)'), isByToken);
+  }
 });
