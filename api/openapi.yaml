@@ -49277,6 +49277,12 @@ components:
           x-max-bytes: 20000
           description: The sentence with `{intervention}`, `{comparator}` and `{outcome}` in place of the phrases, for a preview.
             Only for a row with an analysis.
+        absenceTemplate:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Replaces `template` if the comparator's phrase is "no" and the intervention's, as in "no diabetes". Absent
+            in a review of an intervention.
     GradeSummary:
       type: object
       description: The summary of findings.

@@ -87,6 +87,14 @@ test('an outcome with the numbers of another is no missing evidence, so only the
   assert.match(supplement, /lists 2 results whose numbers were pooled under another outcome/);
 });
 
+test('the methods claim a leave-one-out analysis only if the manuscript has its results', async () => {
+  for (const rows of [ROWS, { ...ROWS, Roy: [9, 22] } as Counts]) {
+    const manuscript = await manuscriptOf((await importFile(daemon, plotsOf(rows, 'Death'))).review);
+    for (const id of ['synthesis', 'analysis-'])
+      assert.equal(/leave-one-out/.test(textOf(manuscript, id)), 'Roy' in rows);
+  }
+});
+
 test('trials without events are no copy of each other', async () => {
   const { reasons, paper } = await withoutCopy({ Lee: [0, 0], Kim: [0, 0] });
   assert.deepEqual(reasons, ['noAnalysis', 'noAnalysis']);

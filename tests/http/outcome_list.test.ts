@@ -3,13 +3,14 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
+import { approve } from './support/gold.js';
 import { analyseAll, judgement, seen, summaryOf } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { operate } from './support/merging.js';
 import { QUESTIONS, reviewOf } from './support/outcome-form.js';
 import { trial } from './support/pooling.js';
 import { edit, read, settled } from './support/publishing.js';
-import { cells, exported } from './support/results.js';
+import { cells, complete, exported } from './support/results.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
 
@@ -56,6 +57,19 @@ test('the paper begins with the primary outcome, and its methods name one that w
   const manuscript = await manuscriptOf(review);
   assert.match(textOf(manuscript, 'measures'), /\n1: Stroke/);
   assert.match(textOf(manuscript, 'items'), /\nBleeding \(later removed from the form\)/);
+});
+
+test('an outcome that was removed before extraction began is not said to have been sought', async () => {
+  const bleeding = { ...DEATH, id: 'bleeding', label: 'Bleeding' };
+  const form = FORM.map((each) => (each.id === LIST.id ? { ...each, options: [bleeding, ...each.options] } : each));
+  const review = await reviewOf(daemon, [], form);
+  await publish(review, [DEATH]);
+  await review.addStudies([{ title: 'A' }]);
+  await complete(review, await review.member('reviewer'), review.studies[0]!, deaths(5, 9)(), 2);
+  await approve(review);
+  const items = textOf(await manuscriptOf(review), 'items');
+  assert.match(items, /We sought results for one outcome: Death/);
+  assert.doesNotMatch(items, /Bleeding/);
 });
 
 test('the draft is not published, keeps its changes and gets the new list', async () => {

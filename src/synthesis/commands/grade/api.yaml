@@ -227,6 +227,7 @@ types:
       statement: The sentence.
       size: The rating's size.
       template: The sentence with `{intervention}`, `{comparator}` and `{outcome}` in place of the phrases, for a preview. Only for a row with an analysis.
+      absenceTemplate: Replaces `template` if the comparator's phrase is "no" and the intervention's, as in "no diabetes". Absent in a review of an intervention.
   grade_phrases:
     description: How the names read in a row's conclusion. Each is the stored phrase, or else a proposal from the name, which may be empty.
     members:

@@ -21,11 +21,6 @@ static const struct {
 
 static const char *const level_names[] = {"", "one level", "two levels", "three levels"};
 
-const char *evd_grade_domain_name(int domain) {
-    assert(domain >= EVD_GRADE_RISK_OF_BIAS && domain < EVD_END_OF_grade_domain);
-    return domains[domain].name;
-}
-
 int evd_certainty_of(const struct evd_grade_judgement *judgement) {
     int64_t level = judgement->design.value == EVD_GRADE_DESIGN_NON_RANDOMISED ? EVD_CERTAINTY_LOW : EVD_CERTAINTY_HIGH;
     for (size_t i = 0; i < judgement->steps.count; i++) {

@@ -6,6 +6,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
+#include "evidenced/synthesis/domain/manuscript/meta_correlated.h"
 #include "evidenced/synthesis/domain/manuscript/meta_sentences.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
 #include "evidenced/synthesis/domain/manuscript/methods/synthesis.h"
@@ -99,7 +100,12 @@ static void keep_results(struct keeping keeping, const struct evd_meta_report *r
 
 static void keep_topic(struct keeping keeping, const struct evd_meta_report *report, enum evd_meta_topic topic) {
     struct evd_sentences said = {.arena = keeping.scratch};
-    evd_meta_write_topic(report, topic, &said);
+    /* The methods claim a leave-one-out analysis only if its plot, or the table of subgroups, has the results. */
+    if (topic == EVD_META_SENSITIVITY && keeping.written->leave_one_out.count == 0 &&
+        !report->result->is_within_subgroups)
+        evd_correlated_add_other_method(report->result, &said);
+    else
+        evd_meta_write_topic(report, topic, &said);
     if (said.count == 0) return;
     for (size_t i = 0; i < said.count; i++)
         said.items[i].text = keep(keeping, said.items[i].text);
@@ -185,7 +191,6 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
 
 static struct evd_small_studies_cells keep_cells(struct keeping keeping, struct evd_small_studies_cells cells) {
     return (struct evd_small_studies_cells){.suits_trim_fill = cells.suits_trim_fill,
-
                                             .begg = keep(keeping, cells.begg),
                                             .filled = keep(keeping, cells.filled),
                                             .observed = keep(keeping, cells.observed),
@@ -305,10 +310,10 @@ struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report
     struct evd_buffer out;
     evd_buffer_init(&out, scratch, 4 * EVD_KIB);
     keep_results(keeping, report, view, &out);
-    for (enum evd_meta_topic topic = 0; topic < EVD_META_TOPICS; topic++)
-        keep_topic(keeping, report, topic);
     keep_subject(keeping, report);
     keep_plots(keeping, report, renderer->analysis(report, scratch));
+    for (enum evd_meta_topic topic = 0; topic < EVD_META_TOPICS; topic++)
+        keep_topic(keeping, report, topic);
     written.has_imported_study = report->has_imported_study;
     written.has_unnamed_grouping = report->result->subgroup_count > 1 && evd_meta_grouping(report, scratch)[0] == '\0';
     written.is_restricted = report->restricted_to.size_bytes > 0;

@@ -68,6 +68,7 @@ static struct evd_outcome read_values(struct evd_call *call, struct evd_value_li
     if (version.count == 0) return read_at_cut(call, lists);
     if (evd_call_argument(call, &evd_parameter_as_of).count == 0) return read_version(call, version.id, lists);
     return (struct evd_outcome){.code = EVD_MALFORMED,
+                                .cause = EVD_CAUSE_API_MISUSE,
                                 .detail = EVD_TEXT("Give `asOf` or `version`, but not both."),
                                 .members = EVD_TEXT("\"parameter\":\"version\"")};
 }

@@ -448,7 +448,16 @@ static size_t add_gold(struct evd_call *call, const struct evd_report_methods *d
     return count;
 }
 
-static void read_late_labels(struct evd_call *call, struct evd_methods_form *form, struct evd_arena *arena) {
+static bool amends_outcomes(const struct evd_protocol *protocol, const struct evd_form_version *version) {
+    for (size_t i = 0; protocol != NULL && i < protocol->amendments.count; i++) {
+        const struct evd_amendment *each = &protocol->amendments.items[i];
+        if (each->kind.value == EVD_AMENDED_OUTCOMES && each->stamp == version->base.stamp) return true;
+    }
+    return false;
+}
+
+static void read_late_labels(struct evd_call *call, const struct evd_protocol *protocol, struct evd_methods_form *form,
+                             struct evd_arena *arena) {
     for (int64_t seq = 2; seq <= form->newest_seq; seq++) {
         struct evd_late_items *items = &form->late_items[seq];
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
@@ -458,7 +467,9 @@ static void read_late_labels(struct evd_call *call, struct evd_methods_form *for
         evd_reader_fetch(call);
         if (before != NULL && after != NULL) {
             const struct evd_form_version *newest = evd_definition_version(form->results->definition);
-            items->removed = evd_late_outcomes_removed(before, after, newest, arena);
+            /* Nobody sought an outcome that was removed before extraction began. */
+            if (evd_late_items_study_count(items) > 0 || amends_outcomes(protocol, after))
+                items->removed = evd_late_outcomes_removed(before, after, newest, arena);
             if (evd_late_items_study_count(items) > 0) {
                 items->labels = evd_late_items_between(before, after, newest, arena);
                 items->required = evd_late_items_required(before, after, newest, arena);
@@ -485,7 +496,7 @@ static void add_extractions(struct evd_call *call, const struct evd_report_metho
         const struct evd_version_policy *policy = &head->policies.items[i];
         if (policy->seq <= counts->newest_seq) counts->late_items[policy->seq].is_asked = policy->asks_additions;
     }
-    read_late_labels(call, counts, draft->report->totals);
+    read_late_labels(call, draft->report->methods.protocol, counts, draft->report->totals);
 }
 
 /* Imports. */

@@ -4,12 +4,18 @@ import type { Schemas } from '@evidenced/client';
 export type Phrases = Schemas['GradePhrases'];
 type Definition = Schemas['GradeDefinition'];
 
-/** A suggestion's template with the phrases in their places. */
-export const sentenceWith = (template: string, phrases: Phrases): string =>
-  template.replace(
+const isAbsence = ({ intervention = '', comparator = '' }: Phrases): boolean =>
+  comparator.trim().toLowerCase() === `no ${intervention.trim().toLowerCase()}`;
+
+/** The suggestion's sentence, as it will read once these phrases are stored. */
+export function sentenceWith(suggestion: Schemas['GradeSuggestion'], phrases?: Phrases): string {
+  const { statement, template, absenceTemplate } = suggestion;
+  if (!phrases || !template) return statement;
+  return (absenceTemplate && isAbsence(phrases) ? absenceTemplate : template).replace(
     /\{(outcome|intervention|comparator)\}/g,
     (_, part: keyof Phrases) => phrases[part]?.trim() || `[${part}]`,
   );
+}
 
 /** The table with these phrases, or undefined if it has them already. */
 export function withPhrases(definition: Definition, rowId: string, phrases: Phrases): Definition | undefined {

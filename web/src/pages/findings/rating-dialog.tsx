@@ -48,7 +48,7 @@ export function RatingDialog({ table: { id: table, version, definition }, row: l
   const [typed, setTyped] = useState<Partial<Phrases>>({});
   const phrases = latest.phrases && !isUpgradePending(METHODS_LEVEL) ? { ...latest.phrases, ...typed } : undefined;
   const suggestion = suggestionOf(row, certainty?.[0], size);
-  const sentence = phrases && suggestion?.template ? sentenceWith(suggestion.template, phrases) : suggestion?.statement;
+  const sentence = suggestion && sentenceWith(suggestion, phrases);
   const stepOf = (id: Step['domain']) => steps.find(({ domain }) => domain === id);
 
   const change = (part: string, value: string) => setUnsent(withEdit(edits, stored, part, value));

@@ -5,9 +5,6 @@
 #include "evidenced/domain/outcome.h"
 #include "evidenced/records/dictionary.h"
 
-/** Such as "risk of bias" or "a large effect". */
-const char *evd_grade_domain_name(int domain);
-
 /** Does this grade_domain raise the certainty? The others lower it. */
 static inline bool evd_grade_domain_raises(int domain) {
     return domain >= EVD_GRADE_LARGE_EFFECT;

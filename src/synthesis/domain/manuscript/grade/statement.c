@@ -54,9 +54,11 @@ struct evd_text evd_evidence_statement(const struct evd_evidence *evidence, int 
     return evd_conclusion_sentence(&conclusion, &numbers, heading, arena);
 }
 
-struct evd_text evd_evidence_template(struct evd_evidence evidence, int certainty, int size, struct evd_arena *arena) {
+struct evd_text evd_evidence_template(struct evd_evidence evidence, int certainty, int size, bool is_of_absence,
+                                      struct evd_arena *arena) {
     const struct evd_grade_definition table = {.intervention_phrase = EVD_TEXT("{intervention}"),
-                                               .comparator_phrase = EVD_TEXT("{comparator}")};
+                                               .comparator_phrase = is_of_absence ? EVD_TEXT("no {intervention}")
+                                                                                  : EVD_TEXT("{comparator}")};
     struct evd_grade_row row = *evidence.row;
     row.phrase = EVD_TEXT("{outcome}");
     evidence.row = &row;

@@ -193,10 +193,14 @@ static void note_size(const struct run *run, struct evd_grade_cells *cells, cons
 static struct evd_grade_suggestion suggestion_of(const struct evd_evidence *evidence, int certainty, int size,
                                                  struct evd_arena *arena) {
     const struct evd_conclusion_heading none = {0};
-    return (struct evd_grade_suggestion){.certainty = evd_name_of(certainty),
-                                         .size = evd_name_of(size),
-                                         .statement = evd_evidence_statement(evidence, certainty, size, none, arena),
-                                         .template = evd_evidence_template(*evidence, certainty, size, arena)};
+    const bool is_causal = evd_review_words_of(evd_evidence_conclusion(evidence, 0, 0, arena).subject.scope).is_causal;
+    return (struct evd_grade_suggestion){
+        .certainty = evd_name_of(certainty),
+        .size = evd_name_of(size),
+        .statement = evd_evidence_statement(evidence, certainty, size, none, arena),
+        .template = evd_evidence_template(*evidence, certainty, size, false, arena),
+        .absence_template =
+            is_causal ? ((struct evd_text){0}) : evd_evidence_template(*evidence, certainty, size, true, arena)};
 }
 
 static void suggest(struct evd_grade_row_view *row, struct evd_grade_suggestion suggestion) {

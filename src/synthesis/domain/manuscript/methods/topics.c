@@ -221,7 +221,7 @@ void evd_topics_write_synthesis(struct evd_written_analyses analyses, enum evd_a
 
 bool evd_topics_have_method_of_main_only(struct evd_written_analyses analyses, struct evd_builder *builder) {
     struct evd_analysis_subset set = evd_analysis_subset_new(analyses, builder);
-    for (enum evd_meta_topic topic = 0; topic <= EVD_META_SENSITIVITY; topic++)
+    for (enum evd_meta_topic topic = 0; topic < EVD_META_SENSITIVITY; topic++)
         for (size_t i = 0; (topic < EVD_META_PREDICTION || topic > EVD_META_GROUPING) && i < analyses.count; i++)
             for (size_t at = 0; at < analyses.items[i].topics[topic].count; at++) {
                 const struct evd_sentence sentence = analyses.items[i].topics[topic].items[at];

@@ -117,7 +117,6 @@ static struct evd_subgroup_row row_of(const struct cells *cells, size_t index) {
             .size = EVD_TEXT(""),
             .estimate = evd_text_from(is_eventless(result, index) ? "No events" : "No estimate")};
     struct evd_subgroup_row row = {.studies = studies_of(cells, fit),
-
                                    .size = evd_text_from(evd_meta_fit_size_digits(cells->report, fit, cells->arena)),
                                    .estimate = fit->status == EVD_META_FITTED
                                                    ? interval_of(&cells->format, "", fit->shown)

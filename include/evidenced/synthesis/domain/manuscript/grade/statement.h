@@ -13,8 +13,12 @@
 struct evd_text evd_evidence_statement(const struct evd_evidence *evidence, int certainty, int size,
                                        struct evd_conclusion_heading heading, struct evd_arena *arena);
 
-/** The same without a heading, and with "{intervention}", "{comparator}" and "{outcome}" for the authors' phrases. */
-struct evd_text evd_evidence_template(struct evd_evidence evidence, int certainty, int size, struct evd_arena *arena);
+/**
+ * The same without a heading, and with "{intervention}", "{comparator}" and "{outcome}" for the authors' phrases. With
+ * `is_of_absence`, the comparator's phrase is "no {intervention}".
+ */
+struct evd_text evd_evidence_template(struct evd_evidence evidence, int certainty, int size, bool is_of_absence,
+                                      struct evd_arena *arena);
 
 /** The estimate as a conclusion without a size rounds it, without its unit. Or from how many studies there is none. */
 struct evd_text evd_evidence_stated_estimate(const struct evd_evidence *evidence, struct evd_arena *arena);

@@ -249,6 +249,8 @@ START_TEST(an_exposure_is_not_compared_with_its_own_absence) {
     const struct evd_conclusion_heading heading = {.outcome = TEXT("Pain")};
     ck_assert_str_eq(string_of(evd_evidence_statement(&evidence, HIGH, MEDIUM, heading, test_arena())),
                      "Diabetes is associated with lower values.");
+    ck_assert_str_eq(string_of(evd_evidence_template(evidence, HIGH, MEDIUM, true, test_arena())),
+                     "Pain: {intervention} is associated with lower values for {outcome}.");
 }
 END_TEST
 
@@ -284,7 +286,7 @@ START_TEST(a_missing_phrase_is_a_gap_that_the_template_shows_filled) {
     const struct evd_grade_definition table = {.intervention_phrase = TEXT("exercise"),
                                                .comparator_phrase = TEXT("rest")};
     struct evd_evidence evidence = evd_evidence_of(&pain, result_of(EVD_META_RR, 0.5, LOWER, ""), test_arena());
-    ck_assert_str_eq(string_of(evd_evidence_template(evidence, HIGH, MEDIUM, test_arena())),
+    ck_assert_str_eq(string_of(evd_evidence_template(evidence, HIGH, MEDIUM, false, test_arena())),
                      "Pain: compared with {comparator}, {intervention} reduces the risk of {outcome}.");
     for (int given = 0; given < 4; given++) {
         const struct evd_grade_row row = {.outcome = TEXT("Pain"), .phrase = evd_text_from(given & 1 ? "pain" : "")};
