@@ -1,4 +1,4 @@
-// Seeded reviews whose outcomes, arms, options and units are renamed, reused, swapped and removed while people work.
+// Seeded reviews whose forms, stages, outcomes, arms, options and units are renamed, reused, swapped and removed while people work.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Daemon } from './support/daemon.js';
@@ -13,6 +13,7 @@ after(() => daemon.done());
 for (const seed of seeds(2))
   test(`seed ${seed}: no name moves a number, side, judgement, rating, change or dismissal`, async () => {
     const renaming = await Renaming.of(daemon, seed);
-    assert.ok((await renaming.takeDismissing(...renaming.steps())).size > 0);
+    const dismissed = await renaming.takeDismissing(...renaming.steps());
+    assert.ok(dismissed.has('leftOut'));
     await renaming.assertComplete();
   });

@@ -23,8 +23,8 @@ export type Thread = Step[];
 export const work = (name: string, act: Action): Step => ({ name, isWork: true, act });
 export const harmless = (name: string, act: Action): Step => ({ name, isWork: false, act });
 
-/** The first cannot be dismissed. The others have a label in their key: in the export, or as a typed outcome. */
-const UNSTABLE = ['outdatedRating', 'outdatedOutsideResult', 'leftOut'];
+/** Only a confirmation settles it. */
+const UNDISMISSABLE = 'outdatedRating';
 
 const ARM_NAMES = ['Drug', 'Placebo', 'Other', 'Zeta', 'Group A'];
 const PICKED: Paper = {
@@ -114,6 +114,11 @@ export class Renaming {
       await made.reconcile(study, arms);
     });
 
+  private rename = (part: 'form' | 'stage') =>
+    harmless(`rename the ${part}`, async (made) => {
+      await made.post(`${part}s/${made.review[part]}/name`, { name: `Another ${part}` });
+    });
+
   private renames(): Thread[] {
     const kept = () => this.any(['death', 'cure', 'pain', 'sleep']);
     const by = () => this.any(['reviewers', 'lead'] as const);
@@ -125,6 +130,7 @@ export class Renaming {
       [this.reuse(kept(), 'rash'), this.list('rash'), this.swap('rash')],
       [this.relabel('hospital'), this.swap('hospital'), this.remove('clinic'), this.reuse('home', 'clinic')],
       [this.relabel('mm'), this.swap('mm')],
+      [this.rename('form'), this.rename('stage')],
       [this.renameArm(study(), by()), this.renameArm(1, by(), 'swap'), this.renameArm(study(), by())],
     ];
   }
@@ -189,7 +195,7 @@ export class Renaming {
     const kinds = new Set<string>();
     const open = async () =>
       ((await this.renamed.get('checks')) as Schemas['ReviewChecks']).findings.filter(
-        ({ kind, accepted }) => !accepted && ![...UNSTABLE, ...FINDINGS_OF_NAMES].includes(kind),
+        ({ kind, accepted }) => !accepted && ![UNDISMISSABLE, ...FINDINGS_OF_NAMES].includes(kind),
       );
     const assertNoneOpen = async () => assert.deepEqual(await open(), []);
     let isDismissed = false;

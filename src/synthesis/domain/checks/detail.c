@@ -2,6 +2,7 @@
 
 #include "evidenced/synthesis/domain/identity/gold.h"
 #include "synthesis/domain/results/arm_results.h"
+#include "synthesis/domain/results/reported.h"
 
 struct evd_text evd_detail_shortened(struct evd_text text, struct evd_arena *arena) {
     if (text.size_bytes <= EVD_DETAIL_PART_BYTES) return text;
@@ -42,13 +43,32 @@ evd_uuid evd_label_key(const struct evd_dataset *dataset, struct evd_text label,
             if (evd_text_equal_ignoring_case(question->options[i].label, label))
                 return evd_glossary_id(evd_uuid_nil(), question->id, question->options[i].id);
     }
-    return evd_name_key(label, scratch);
+    return evd_name_key(evd_typed_text(label), scratch);
+}
+
+/* What the study's reviewers typed for the outcome, or nothing. It stays when a listed outcome takes its name, or joins
+ * it. */
+static struct evd_text typed_outcome(const struct evd_elements *elements, struct evd_text label) {
+    for (const struct evd_element *each = elements->items; each < elements->items + elements->count; each++) {
+        const bool is_typed = each->question != NULL && each->question->kind == EVD_QUESTION_UNIT &&
+                              each->question->measure == EVD_MEASURE_OUTCOME &&
+                              evd_element_listed_outcome(each) == NULL;
+        if (is_typed && evd_text_equal(evd_text_trim(each->name), label)) return evd_element_entered_name(each);
+        for (const struct evd_dataset_answer *answer = each->answers; answer < each->answers + each->answer_count;
+             answer++)
+            if (answer->question->kind == EVD_QUESTION_TEXT && answer->question->measure == EVD_MEASURE_OUTCOME &&
+                evd_text_equal(evd_text_trim(answer->label), label))
+                return answer->revision->value.text;
+    }
+    return EVD_TEXT("");
 }
 
 evd_uuid evd_subject_key(const struct evd_elements *elements, const struct evd_result_subject *subject,
                          struct evd_arena *scratch) {
     evd_uuid keys[4] = {subject->outcome_id};
     if (elements->count == 0) return evd_uuid_nil();
+    const struct evd_text typed = typed_outcome(elements, subject->outcome);
+    if (typed.size_bytes > 0) keys[0] = evd_name_key(typed, scratch);
     if (evd_uuid_is_nil(keys[0])) keys[0] = evd_label_key(elements->dataset, subject->outcome, scratch);
     keys[1] = evd_label_key(elements->dataset, subject->time, scratch);
     keys[2] = evd_label_key(elements->dataset, subject->subgroup, scratch);

@@ -125,6 +125,7 @@ void evd_outside_finish(struct evd_synthesis_result *result, const struct evd_ou
         outside->data = evd_arena_copy(arena, data, sizeof *data);
     else
         outside->problem = evd_text_from(problem);
+    outside->lasting_id = data != NULL && evd_uuid_is_nil(id_then) ? data->id : id_then;
     outside->is_outdated = !evd_uuid_is_nil(definition->source->data) &&
                            (data == NULL || !(evd_uuid_equal(data->id, definition->source->data) ||
                                               evd_uuid_equal(id_then, definition->source->data)));
@@ -160,6 +161,9 @@ void evd_outside_add_findings(const struct evd_synthesis_result *result, struct 
                                           .analysis = result->synthesis->id,
                                           .heading = result->summary->name,
                                           .detail = cause};
-    if (outside->data != NULL) evd_checklist_add_fact(&observed.facts, evd_uuid_part(&outside->data->id));
+    if (outside->data != NULL) {
+        evd_checklist_add_id(&observed.facts, outside->lasting_id);
+        evd_checklist_add_id(&observed.old_facts, outside->data->id);
+    }
     evd_checklist_add(checks->checklist, observed);
 }

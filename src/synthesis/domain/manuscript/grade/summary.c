@@ -313,7 +313,6 @@ static struct evd_text change_of(const struct evd_grade_row_view *row, const str
         return evd_text_print(arena, "It does not take into account that %s a retracted report.",
                               evd_count_text((int64_t)evidence->retracted_count, "study has", "studies have", arena));
     if (!evd_uuid_is_nil(row->analysis) && evd_text_equal(rated, row->result->text))
-        /* A dismissed problem is known by this sentence, so it names retraction only where that applies. */
         return evd_text_print(arena,
                               "The pooled effect reads the same, but a study's numbers%s, the "
                               "direction, an assumed value or the smallest important effect has changed.",
