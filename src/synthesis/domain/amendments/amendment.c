@@ -71,12 +71,11 @@ struct evd_protocol_change evd_question_change(const struct evd_protocol_entry *
 
 /* The criteria. */
 
-static struct evd_text reason_lines(const struct evd_profile_definition *definition, struct evd_arena *arena) {
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 0);
+static struct evd_texts reason_lines(const struct evd_profile_definition *definition, struct evd_arena *arena) {
+    struct evd_lines out = evd_lines_new(arena);
     for (size_t i = 0; i < definition->reasons.count; i++)
         evd_lines_add(&out, "Reason for exclusion: ", definition->reasons.items[i].label);
-    return evd_buffer_text(&out);
+    return evd_lines_items(&out);
 }
 
 struct evd_protocol_change evd_criteria_change(const struct evd_profile_version *before,
@@ -86,8 +85,8 @@ struct evd_protocol_change evd_criteria_change(const struct evd_profile_version 
     struct evd_change_text wording = evd_change_text_new(arena);
     const char *changed[2];
     size_t count = 0;
-    const bool has_criteria =
-        evd_change_text_compare(&wording, before->definition->criteria, after->definition->criteria);
+    const bool has_criteria = evd_change_text_compare(&wording, evd_typed_lines(before->definition->criteria, arena),
+                                                      evd_typed_lines(after->definition->criteria, arena));
     const bool has_reasons = evd_change_text_compare(&wording, reason_lines(before->definition, arena),
                                                      reason_lines(after->definition, arena));
     if (has_criteria) changed[count++] = "criteria";
@@ -109,18 +108,19 @@ static bool reverses(const struct evd_outcome_event *event, const struct evd_lis
     return is_counted && was->direction.value != 0 && was->direction.value != evd_direction_of_event(event->is.value);
 }
 
-static void add_outcome(struct evd_buffer *out, struct evd_text label, const struct evd_listed_outcome *outcome) {
+static void add_outcome(struct evd_lines *out, struct evd_text label, const struct evd_listed_outcome *outcome) {
     evd_lines_add(out, "", evd_text_trim(label));
     if (outcome == NULL) return;
-    if (outcome->unit.size_bytes > 0) evd_buffer_print(out, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(outcome->unit));
+    if (outcome->unit.size_bytes > 0) evd_buffer_print(&out->text, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(outcome->unit));
     for (size_t i = 0; i < outcome->times.count; i++)
-        evd_buffer_print(out, "%s" EVD_TEXT_FMT, i == 0 ? " at " : ", ", EVD_TEXT_ARG(outcome->times.items[i]));
+        evd_buffer_print(&out->text, "%s" EVD_TEXT_FMT, i == 0 ? " at " : ", ", EVD_TEXT_ARG(outcome->times.items[i]));
     if (outcome->direction.value != 0 && (outcome->event == NULL || !reverses(outcome->event, outcome)))
-        evd_buffer_print(out, "; %s is better", outcome->direction.value == EVD_BENEFIT_LOWER ? "lower" : "higher");
+        evd_buffer_print(&out->text, "; %s is better",
+                         outcome->direction.value == EVD_BENEFIT_LOWER ? "lower" : "higher");
     for (size_t i = 0; i < outcome->subgroups.count; i++)
-        evd_buffer_print(out, "%s“" EVD_TEXT_FMT "”", i == 0 ? "; by the subgroups " : ", ",
+        evd_buffer_print(&out->text, "%s“" EVD_TEXT_FMT "”", i == 0 ? "; by the subgroups " : ", ",
                          EVD_TEXT_ARG(outcome->subgroups.items[i]));
-    evd_outcome_add_meaning(outcome, out);
+    evd_outcome_add_meaning(outcome, &out->text);
 }
 
 /* `was` is NULL for an option that the earlier version did not describe. */
@@ -171,10 +171,9 @@ static struct evd_text later_label(const struct evd_question *question, const st
  * An event or a rank that `earlier` did not state is left out, because it only says what was meant. An outcome that
  * `later` has too gets its name there. Both may be NULL.
  */
-static struct evd_text outcome_lines(const struct evd_form_version *version, const struct evd_form_version *earlier,
-                                     const struct evd_form_version *later, struct evd_arena *arena) {
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 0);
+static struct evd_texts outcome_lines(const struct evd_form_version *version, const struct evd_form_version *earlier,
+                                      const struct evd_form_version *later, struct evd_arena *arena) {
+    struct evd_lines out = evd_lines_new(arena);
     for (size_t i = 0; i < version->questions.count; i++) {
         const struct evd_question *question = &version->questions.items[i];
         for (size_t at = 0; question->measures.value == EVD_MEASURE_LISTED_OUTCOME && at < question->options.count;
@@ -185,7 +184,7 @@ static struct evd_text outcome_lines(const struct evd_form_version *version, con
                         without_first_statements(option->outcome, was == NULL ? NULL : was->outcome, arena));
         }
     }
-    return evd_buffer_text(&out);
+    return evd_lines_items(&out);
 }
 
 static evd_uuid label_key(const struct evd_question *question, const struct evd_question_option *option) {
@@ -233,10 +232,9 @@ static const struct evd_appraisal_tool *tool_in(const struct evd_form_version *v
 }
 
 /* Of the tools that `other` has too, by their names in `named`. A cut-off's label decides nothing. */
-static struct evd_text cut_off_lines(const struct evd_form_version *version, const struct evd_form_version *other,
-                                     const struct evd_form_version *named, struct evd_arena *arena) {
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 0);
+static struct evd_texts cut_off_lines(const struct evd_form_version *version, const struct evd_form_version *other,
+                                      const struct evd_form_version *named, struct evd_arena *arena) {
+    struct evd_lines out = evd_lines_new(arena);
     for (size_t i = 0; i < version->questions.count; i++) {
         const struct evd_question *question = &version->questions.items[i];
         const struct evd_appraisal_tool *tool = question->tool;
@@ -247,29 +245,39 @@ static struct evd_text cut_off_lines(const struct evd_form_version *version, con
             const struct evd_appraisal_cut_off *each = &tool->cut_offs.items[at];
             const char *points = each->at_least == 1 ? " point" : " points";
             evd_lines_add(&out, "", namesake->name);
-            evd_buffer_print(&out, ": from %lld%s, the risk of bias is “%s”", (long long)each->at_least,
+            evd_buffer_print(&out.text, ": from %lld%s, the risk of bias is “%s”", (long long)each->at_least,
                              tool->is_percent ? "%" : points,
                              evd_judgement_name((enum evd_judgement)each->judgement.value));
         }
     }
-    return evd_buffer_text(&out);
+    return evd_lines_items(&out);
+}
+
+static evd_uuid digest_of(struct evd_texts outcomes, struct evd_texts cut_offs) {
+    evd_uuid digest = evd_uuid_nil();
+    for (size_t i = 0; i < outcomes.count + cut_offs.count; i++) {
+        const struct evd_text parts[] = {evd_uuid_part(&digest),
+                                         i < outcomes.count ? outcomes.items[i] : cut_offs.items[i - outcomes.count]};
+        digest = evd_uuid_derive("outcomes", parts, EVD_COUNT_OF(parts));
+    }
+    return digest;
 }
 
 struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *before,
                                                const struct evd_form_version *after, struct evd_text name,
                                                struct evd_imported_labels imported, struct evd_arena *arena) {
     struct evd_change_text wording = evd_change_text_new(arena);
-    const struct evd_text found = outcome_lines(before, NULL, NULL, arena),
-                          left = outcome_lines(after, before, NULL, arena);
+    const struct evd_texts found = outcome_lines(before, NULL, NULL, arena),
+                           left = outcome_lines(after, before, NULL, arena);
     if (evd_change_text_compare(&wording, outcome_lines(before, NULL, after, arena), left)) {
         wording.settings = 1;
-        const char *verb = wording.before.size_bytes == 0  ? "added to"
-                           : wording.after.size_bytes == 0 ? "removed from"
-                                                           : "changed in";
+        const char *verb = wording.before.text.size_bytes == 0  ? "added to"
+                           : wording.after.text.size_bytes == 0 ? "removed from"
+                                                                : "changed in";
         evd_buffer_print(&wording.summary, "Outcomes were %s the form “" EVD_TEXT_FMT "”.", verb, EVD_TEXT_ARG(name));
     }
     add_renamings(&wording, before, after, imported);
-    const struct evd_text cut_offs = cut_off_lines(after, before, after, arena);
+    const struct evd_texts cut_offs = cut_off_lines(after, before, after, arena);
     if (evd_change_text_compare(&wording, cut_off_lines(before, after, after, arena), cut_offs)) {
         wording.settings |= 2;
         evd_lines_separate(&wording.summary, " ");
@@ -278,8 +286,7 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
                          EVD_TEXT_ARG(name));
     }
     struct evd_protocol_change change = evd_change_of(EVD_AMENDED_OUTCOMES, &after->base, after->form, &wording);
-    const struct evd_text finds[] = {found, cut_off_lines(before, before, before, arena)}, leaves[] = {left, cut_offs};
-    change.finds = evd_uuid_derive("outcomes", finds, 2);
-    change.leaves = evd_uuid_derive("outcomes", leaves, 2);
+    change.finds = digest_of(found, cut_off_lines(before, before, before, arena));
+    change.leaves = digest_of(left, cut_offs);
     return change;
 }

@@ -124,7 +124,7 @@ static bool is_reversed(const struct evd_analysis_definition *before, const stru
     return before->better.value != 0 && after->better.value != 0 && before->better.value != after->better.value;
 }
 
-static void add_better_side(struct evd_buffer *out, const struct evd_analysis_definition *definition) {
+static void add_better_side(struct evd_lines *out, const struct evd_analysis_definition *definition) {
     const int side =
         definition->event != NULL ? evd_direction_of_event(definition->event->is.value) : definition->better.value;
     evd_lines_add(out, "Better: ", side == EVD_BENEFIT_LOWER ? EVD_TEXT("lower") : EVD_TEXT("higher"));

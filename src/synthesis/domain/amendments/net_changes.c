@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/amendments/net_changes.h"
 
 #include "evidenced/base/arena.h"
+#include "synthesis/domain/amendments/change_text.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -11,6 +12,8 @@ enum { MOST_JOINED_SENTENCES = 3 };
 struct run {
     struct evd_plan_history history;
     struct evd_net_changes net;
+    struct evd_protocol_change *found; /* before those of one command are joined */
+    size_t found_count;
 };
 
 /* An edit counts once its work has begun, and always after a version. */
@@ -34,7 +37,7 @@ static void add_amendment(struct run *run, struct evd_protocol_change net, const
     net.amendment.id = last->change.amendment.id;
     net.amendment.at = last->change.amendment.at;
     net.amendment.stamp = last->change.amendment.stamp;
-    run->net.items[run->net.count++] = net.amendment;
+    run->found[run->found_count++] = net;
 }
 
 static void add_period(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last,
@@ -82,35 +85,37 @@ static void add_subject(struct run *run, const struct evd_plan_edit *first, cons
 }
 
 static int by_time(const void *left, const void *right) {
-    const struct evd_amendment *a = left, *b = right;
+    const struct evd_amendment *a = &((const struct evd_protocol_change *)left)->amendment,
+                               *b = &((const struct evd_protocol_change *)right)->amendment;
     if (a->stamp != b->stamp) return a->stamp > b->stamp ? 1 : -1;
     const int order = evd_uuid_compare(a->id, b->id);
     return order != 0 ? order : evd_uuid_compare(a->subject, b->subject);
 }
 
 static int by_subject(const void *left, const void *right) {
-    const struct evd_amendment *a = &((const struct evd_plan_edit *)left)->change.amendment,
-                               *b = &((const struct evd_plan_edit *)right)->change.amendment;
-    const int order = evd_uuid_compare(a->subject, b->subject);
+    const struct evd_protocol_change *a = &((const struct evd_plan_edit *)left)->change,
+                                     *b = &((const struct evd_plan_edit *)right)->change;
+    const int order = evd_uuid_compare(a->amendment.subject, b->amendment.subject);
     return order != 0 ? order : by_time(a, b);
 }
 
 /* A reason belongs to a command, which may have changed several analyses. */
-static void join_commands(struct evd_net_changes *net, struct evd_arena *arena) {
-    size_t count = 0;
-    for (size_t first = 0, end = 0; first < net->count; first = end) {
-        struct evd_amendment joined = net->items[first];
-        for (end = first + 1; end < net->count && evd_uuid_equal(joined.id, net->items[end].id); end++)
-            evd_amendment_join(&joined, &net->items[end], arena);
+static void join_commands(struct run *run, struct evd_arena *arena) {
+    const struct evd_protocol_change *found = run->found;
+    for (size_t first = 0, end = 0; first < run->found_count; first = end) {
+        while (end < run->found_count && evd_uuid_equal(found[first].amendment.id, found[end].amendment.id))
+            end++;
+        struct evd_amendment joined = evd_changes_join(found + first, end - first, arena);
         if (end - first > MOST_JOINED_SENTENCES)
             joined.summary = EVD_TEXT("The statistical methods of several analyses were changed together.");
-        net->items[count++] = joined;
+        run->net.items[run->net.count++] = joined;
     }
-    net->count = count;
 }
 
 struct evd_net_changes evd_net_changes_of(struct evd_plan_history history, struct evd_arena *arena) {
-    struct run run = {.history = history, .net.items = EVD_NEW_ARRAY(arena, struct evd_amendment, history.edit_count)};
+    struct run run = {.history = history,
+                      .net.items = EVD_NEW_ARRAY(arena, struct evd_amendment, history.edit_count),
+                      .found = EVD_NEW_ARRAY(arena, struct evd_protocol_change, history.edit_count)};
     struct evd_plan_edit *edits = history.edits;
     if (history.edit_count == 0) return run.net;
     qsort(edits, history.edit_count, sizeof *edits, by_subject);
@@ -121,7 +126,7 @@ struct evd_net_changes evd_net_changes_of(struct evd_plan_history history, struc
         add_subject(&run, &edits[first], &edits[i]);
         first = i + 1;
     }
-    qsort(run.net.items, run.net.count, sizeof *run.net.items, by_time);
-    join_commands(&run.net, arena);
+    qsort(run.found, run.found_count, sizeof *run.found, by_time);
+    join_commands(&run, arena);
     return run.net;
 }

@@ -20,18 +20,18 @@ static const char *model_name(const struct evd_analysis_definition *definition) 
     return "random effects (REML)";
 }
 
-static void add_line(struct evd_buffer *out, const char *label, const char *text) {
+static void add_line(struct evd_lines *out, const char *label, const char *text) {
     evd_lines_add(out, label, evd_text_from(text));
 }
 
 /* One line, so that a change shows the whole list before and after. */
-static void add_list(struct evd_buffer *out, const char *label, struct evd_texts items) {
+static void add_list(struct evd_lines *out, const char *label, struct evd_texts items) {
     for (size_t i = 0, count = 0; i < items.count; i++) {
         if (items.items[i].size_bytes == 0) continue;
         if (count++ == 0)
             evd_lines_add(out, label, items.items[i]);
         else
-            evd_buffer_print(out, "; " EVD_TEXT_FMT, EVD_TEXT_ARG(items.items[i]));
+            evd_buffer_print(&out->text, "; " EVD_TEXT_FMT, EVD_TEXT_ARG(items.items[i]));
     }
 }
 
@@ -39,7 +39,7 @@ static struct evd_texts new_texts(size_t count, struct evd_arena *arena) {
     return (struct evd_texts){EVD_NEW_ARRAY(arena, struct evd_text, count), count};
 }
 
-static void add_subject(struct evd_buffer *out, const struct evd_analysis_definition *definition,
+static void add_subject(struct evd_lines *out, const struct evd_analysis_definition *definition,
                         const struct evd_arm_sorting *sorting) {
     if (sorting != NULL) {
         const struct evd_intervention *intervention = evd_intervention_find(sorting, definition->intervention),
@@ -64,9 +64,9 @@ static struct evd_text grouping_of(const struct evd_analysis_definition *definit
     return by.size_bytes == 0 ? EVD_TEXT("none") : evd_names_join(EVD_TEXT("by"), " ", by, arena);
 }
 
-static void add_moderators(struct evd_buffer *out, const struct evd_analysis_definition *definition,
+static void add_moderators(struct evd_lines *out, const struct evd_analysis_definition *definition,
                            const struct evd_question_names *names) {
-    struct evd_arena *arena = out->arena;
+    struct evd_arena *arena = out->text.arena;
     const struct evd_texts subgroups = new_texts(definition->subgroups.count, arena),
                            moderators = new_texts(definition->moderators.count, arena);
     for (size_t i = 0; i < subgroups.count; i++) {
@@ -83,7 +83,7 @@ static void add_moderators(struct evd_buffer *out, const struct evd_analysis_def
     add_list(out, "Meta-regression on: ", moderators);
 }
 
-static void add_conversions(struct evd_buffer *out, const struct evd_analysis_conversions *conversions) {
+static void add_conversions(struct evd_lines *out, const struct evd_analysis_conversions *conversions) {
     if (conversions == NULL) return;
     if (conversions->medians) add_line(out, "Converted: ", "medians to means");
     if (conversions->tests) add_line(out, "Converted: ", "p and t values to SDs and standard errors");
@@ -94,7 +94,7 @@ static void add_conversions(struct evd_buffer *out, const struct evd_analysis_co
     evd_lines_add(out, "Risk with the comparator: ", conversions->comparator_risk);
 }
 
-static void add_measure(struct evd_buffer *out, const struct evd_analysis_definition *definition) {
+static void add_measure(struct evd_lines *out, const struct evd_analysis_definition *definition) {
     if (definition->single_mean || definition->ratio_of_means)
         add_line(out, "Measure: ", definition->single_mean ? "mean of one group" : "ratio of means");
     else
@@ -111,7 +111,7 @@ static const char *row_unit(const struct evd_analysis_definition *definition) {
     return definition->experiments_apart ? "one for each experiment" : "one for each study";
 }
 
-static void add_model(struct evd_buffer *out, const struct evd_analysis_definition *definition) {
+static void add_model(struct evd_lines *out, const struct evd_analysis_definition *definition) {
     static const char *const tests[EVD_END_OF_asymmetry_test] = {[EVD_NONE_OF_asymmetry_test] = "",
                                                                  [EVD_ASYMMETRY_EGGER] = "Egger's",
                                                                  [EVD_ASYMMETRY_PETERS] = "Peters'",
@@ -133,10 +133,10 @@ static void add_model(struct evd_buffer *out, const struct evd_analysis_definiti
     if (definition->conventions.value == EVD_CONVENTIONS_REVMAN5) add_line(out, "Conventions: ", "RevMan 5's");
 }
 
-static void add_restriction(struct evd_buffer *out, const struct evd_analysis_definition *definition,
+static void add_restriction(struct evd_lines *out, const struct evd_analysis_definition *definition,
                             const struct evd_analysis_restriction *restriction,
                             const struct evd_question_names *names) {
-    struct evd_arena *arena = out->arena;
+    struct evd_arena *arena = out->text.arena;
     const char *name = evd_question_name(names, definition, restriction->question, arena).bytes,
                *label = EVD_META_PRINT(arena, "Restricted by %s to: ", name);
     const struct evd_texts choices = new_texts(restriction->choices.count, arena);
@@ -151,11 +151,10 @@ static void add_restriction(struct evd_buffer *out, const struct evd_analysis_de
                  restriction->unanswered.value == EVD_UNANSWERED_KEPT ? "included" : "left out");
 }
 
-struct evd_text evd_setting_lines(const struct evd_analysis_definition *definition,
-                                  const struct evd_arm_sorting *sorting, const struct evd_question_names *names,
-                                  struct evd_arena *arena) {
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 0);
+struct evd_texts evd_setting_lines(const struct evd_analysis_definition *definition,
+                                   const struct evd_arm_sorting *sorting, const struct evd_question_names *names,
+                                   struct evd_arena *arena) {
+    struct evd_lines out = evd_lines_new(arena);
     add_subject(&out, definition, sorting);
     add_moderators(&out, definition, names);
     add_measure(&out, definition);
@@ -165,20 +164,19 @@ struct evd_text evd_setting_lines(const struct evd_analysis_definition *definiti
         add_restriction(&out, definition, &definition->restrictions.items[i], names);
     for (size_t i = 0; i < definition->exclusions.count; i++)
         evd_lines_add(&out, "A study is left out: ", definition->exclusions.items[i].reason);
-    return evd_buffer_text(&out);
+    return evd_lines_items(&out);
 }
 
-struct evd_text evd_method_lines(const struct evd_review_methods *methods, struct evd_arena *arena) {
+struct evd_texts evd_method_lines(const struct evd_review_methods *methods, struct evd_arena *arena) {
     static const char *const ratio_tests[EVD_END_OF_ratio_test] = {
         [EVD_NONE_OF_ratio_test] = "", [EVD_RATIO_TEST_EGGER] = "Egger's", [EVD_RATIO_TEST_PETERS] = "Peters'"};
     const struct evd_text estimator = evd_name_text(&evd_names_trim_fill_estimator, methods->trim_fill);
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 0);
+    struct evd_lines out = evd_lines_new(arena);
     add_line(&out, "Model: ", model_name(&(struct evd_analysis_definition){.model = methods->model}));
     add_line(&out, "Interval: ", evd_meta_interval_name(EVD_META_REML, methods->hartung_knapp));
     add_line(&out, "Regression test of asymmetry: ", methods->regression_test ? "used" : "not used");
     add_line(&out, "Begg's test: ", methods->begg_test ? "used" : "not used");
     evd_lines_add(&out, "Trim and fill: ", methods->trim_fill.value == 0 ? EVD_TEXT("not used") : estimator);
     add_line(&out, "Test for odds and risk ratios: ", ratio_tests[methods->ratio_test.value]);
-    return evd_buffer_text(&out);
+    return evd_lines_items(&out);
 }

@@ -5,10 +5,10 @@
 #include "evidenced/synthesis/domain/amendments/question_names.h"
 
 /** `sorting` and `names` may be NULL. */
-struct evd_text evd_setting_lines(const struct evd_analysis_definition *definition,
-                                  const struct evd_arm_sorting *sorting, const struct evd_question_names *names,
-                                  struct evd_arena *arena);
+struct evd_texts evd_setting_lines(const struct evd_analysis_definition *definition,
+                                   const struct evd_arm_sorting *sorting, const struct evd_question_names *names,
+                                   struct evd_arena *arena);
 
-struct evd_text evd_method_lines(const struct evd_review_methods *methods, struct evd_arena *arena);
+struct evd_texts evd_method_lines(const struct evd_review_methods *methods, struct evd_arena *arena);
 
 #endif

@@ -98,10 +98,19 @@ static const struct evd_analysis_plan *labelled(const struct changes *changes, c
     return evd_plan_without_ids(plan, arena);
 }
 
+static struct evd_texts copy_of(struct evd_texts lines, struct evd_arena *arena) {
+    const struct evd_texts copy = {EVD_NEW_ARRAY(arena, struct evd_text, lines.count), lines.count};
+    for (size_t i = 0; i < lines.count; i++)
+        copy.items[i] = evd_text_copy(arena, lines.items[i]);
+    return copy;
+}
+
 static struct evd_protocol_change kept(const struct changes *changes, struct evd_protocol_change change) {
     struct evd_text *texts[] = {&change.amendment.summary, &change.amendment.before, &change.amendment.after, NULL};
     for (size_t i = 0; texts[i] != NULL; i++)
         if (texts[i]->size_bytes > 0) *texts[i] = evd_text_copy(changes->reading->kept, *texts[i]);
+    change.before = copy_of(change.before, changes->reading->kept);
+    change.after = copy_of(change.after, changes->reading->kept);
     return change;
 }
 

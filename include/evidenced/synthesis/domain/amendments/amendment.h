@@ -28,9 +28,10 @@ enum evd_plan_basis {
 /* A difference. The amendment's id is that of the record which made it, and its summary is empty if there is none. */
 struct evd_protocol_change {
     struct evd_amendment amendment;
-    evd_uuid scope;      /* the profile or form whose work counts; nil: all */
-    unsigned settings;   /* a bit for each part of the subject that differs */
-    bool leaves_default; /* a model that nobody chose */
+    struct evd_texts before, after; /* the lines that the amendment shows */
+    evd_uuid scope;                 /* the profile or form whose work counts; nil: all */
+    unsigned settings;              /* a bit for each part of the subject that differs */
+    bool leaves_default;            /* a model that nobody chose */
     bool adds_analysis, removes_analysis;
     /* Digests of the subject before and after, the second without what was stated for the first time. Nil for subjects
      * that have no such parts. */
@@ -78,8 +79,5 @@ evd_uuid evd_methods_subject(void);
  * addition, or a setting that the protocol did not state.
  */
 struct evd_protocol_change evd_plan_change(struct evd_plan_ends ends, evd_uuid subject, struct evd_arena *arena);
-
-/** Append the sentences of `other`, and the lines that it adds. */
-void evd_amendment_join(struct evd_amendment *amendment, const struct evd_amendment *other, struct evd_arena *arena);
 
 #endif
