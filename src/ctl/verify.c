@@ -39,11 +39,11 @@ static void tell_finding(struct findings *findings, const json_t *finding) {
 }
 
 static void tell_damaged_file(struct findings *findings, const json_t *finding) {
-    const char *found = evd_ctl_member(finding, "found");
-    if (!evd_text_starts_with(evd_text_from(found), EVD_TEXT("changed or missing bytes"))) return;
+    if (strcmp(evd_ctl_member(finding, "record"), "fileContent") != 0) return;
     findings->count++;
     evd_ctl_progress_clear(findings->progress);
-    evd_ctl_add(findings->ctl, "A full text has %s.", found);
+    evd_ctl_add(findings->ctl, "A full text is damaged: expected %s, found %s.", evd_ctl_member(finding, "expected"),
+                evd_ctl_member(finding, "found"));
 }
 
 /* A line is a finding as soon as another comes behind it. */
