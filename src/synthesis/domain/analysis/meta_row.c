@@ -27,17 +27,6 @@ double evd_meta_to_natural_at(enum evd_meta_measure measure, double effect, doub
     return (1 - copysign(sqrt(fmax(0, 1 - shifted * shifted)), cos(2 * effect))) / 2;
 }
 
-double evd_meta_from_natural(enum evd_meta_measure measure, double value) {
-    switch (evd_meta_measure_info(measure)->scale) {
-    case EVD_META_LOG: return log(value);
-    case EVD_META_LOGIT: return log(value / (1 - value));
-    case EVD_META_FISHER_Z: return atanh(value);
-    case EVD_META_DOUBLE_ARCSINE: return asin(sqrt(value));
-    case EVD_META_LINEAR: break;
-    }
-    return value;
-}
-
 size_t evd_meta_row_experiments(const struct evd_meta_row *row, const struct evd_meta_data **ret_experiments) {
     *ret_experiments = row->experiment_count > 0 ? row->experiments : &row->data;
     return row->experiment_count > 0 ? row->experiment_count : 1;

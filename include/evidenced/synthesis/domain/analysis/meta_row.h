@@ -15,9 +15,8 @@
 /* Whose formulas apply where programs differ. docs/methods/statistics.md lists the differences. */
 enum evd_meta_conventions { EVD_META_METAFOR, EVD_META_REVMAN_5 };
 
-/** From the analysis scale to the one that people read, and back. The first always gives a finite number. */
+/** From the analysis scale to the one that people read. Always finite. */
 double evd_meta_to_natural(enum evd_meta_measure measure, double effect);
-double evd_meta_from_natural(enum evd_meta_measure measure, double value);
 
 /** The first, for a group of this size. Only Miller's inverse of the double arcsine depends on that. */
 double evd_meta_to_natural_at(enum evd_meta_measure measure, double effect, double size);

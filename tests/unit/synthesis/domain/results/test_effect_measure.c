@@ -43,7 +43,7 @@ START_TEST(no_effect_is_zero_on_the_analysis_scale) {
         if (measure->no_effect == NULL)
             ck_assert(!measure->has_comparator);
         else
-            ck_assert_double_eq(evd_meta_from_natural(id, strtod(measure->no_effect, NULL)), 0);
+            ck_assert_double_eq(evd_meta_to_natural(id, 0), strtod(measure->no_effect, NULL));
     }
 }
 END_TEST
