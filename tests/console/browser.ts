@@ -48,8 +48,37 @@ function delayRequests(mostMs: number): void {
       .finally(pause);
 }
 
-/** A tab in a browser profile of its own. */
-export async function newProfile(browser: Browser): Promise<Page> {
+/** Runs in the page. Each sentence of a finding or a problem document becomes "Brillig" and a number of its own. */
+function garbleSentences(): void {
+  const send = window.fetch,
+    members = ['title', 'effect', 'detail', 'explanation', 'advice', 'message'],
+    seen: unknown[] = [];
+  function garble(holder: Record<string, unknown>) {
+    for (const member of members.filter((each) => typeof holder[each] === 'string')) {
+      if (!seen.includes(holder[member])) seen.push(holder[member]);
+      holder[member] = `Brillig ${seen.indexOf(holder[member])}`;
+    }
+  }
+  window.fetch = async (...request) => {
+    const response = await send(...request),
+      type = response.headers.get('content-type') ?? '';
+    const text = /^application\/(problem\+)?json/.test(type) ? await response.clone().text() : '';
+    const isProblem = type.includes('problem');
+    if (!text || !(isProblem || text.includes('"findings"'))) return response;
+    // A download ends with a mark that states its size. That is dropped, with the headers that announce it.
+    const json = JSON.parse(text.slice(0, text.lastIndexOf('}') + 1), (member, value) => {
+      if (member === (isProblem ? 'errors' : 'findings') && Array.isArray(value)) value.forEach(garble);
+      return value;
+    });
+    if (isProblem) garble(json);
+    const garbled = new Response(JSON.stringify(json), response);
+    for (const name of ['content-length', 'preference-applied']) garbled.headers.delete(name);
+    return garbled;
+  };
+}
+
+/** A tab in a browser profile of its own. With `nonsense`, the server's findings and refusals lose their wording. */
+export async function newProfile(browser: Browser, { nonsense = false } = {}): Promise<Page> {
   const context = await browser.newContext({ viewport: DESKTOP });
   context.setDefaultTimeout(Number(process.env['CONSOLE_TIMEOUT_MS'] ?? 60_000));
   context.on('weberror', (failure) => faults.push(String(failure.error().stack)));
@@ -60,6 +89,7 @@ export async function newProfile(browser: Browser): Promise<Page> {
   context.on('dialog', (dialog) => dialog.accept());
   const latencyMs = Number(process.env['CONSOLE_LATENCY_MS']);
   if (latencyMs) await context.addInitScript(delayRequests, latencyMs);
+  if (nonsense) await context.addInitScript(garbleSentences);
   return context.newPage();
 }
 

@@ -19,8 +19,13 @@ export function setUpStories(): void {
 }
 
 /** A page below `/app/#`, signed in as `person`. */
-export async function open(person: Caller, path: string, at: { api: string } = daemon): Promise<Page> {
-  const page = await newProfile(browser);
+export async function open(
+  person: Caller,
+  path: string,
+  at: { api: string } = daemon,
+  options?: { nonsense: boolean },
+): Promise<Page> {
+  const page = await newProfile(browser, options);
   await page.goto(`${at.api}/app/#${path}?token=${person.token}`);
   // The script arrives after the load event, and only then takes the token out of the address.
   await page.waitForURL(({ hash }) => !hash.includes('token='));

@@ -1,0 +1,60 @@
+// The console decides by codes, so it works when the server's findings and refusals are nonsense.
+import assert from 'node:assert/strict';
+import { Amending } from '../http/support/amending.js';
+import { asOperator, type Schemas } from '../http/support/caller.js';
+import { approve } from '../http/support/gold.js';
+import { body } from '../http/support/screening.js';
+import { card, click, sees } from './browser.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
+
+/** Two analyses wait for one study's arm to be sorted, and another study is retracted. */
+async function reviewWithFindings(): Promise<Amending> {
+  const made = await Amending.of(daemon, 1);
+  const { review } = made;
+  await made.analyse(...['8 weeks', '12 weeks'].map((time) => ({ name: time, times: [time], window: undefined })));
+  await made.change('arm', 'Aspirin', 'Drug');
+  await approve(review);
+  const { sorting }: Schemas['AnalysisList'] = await made.get('analyses');
+  const arms = sorting.arms.map((each) => (each.arm === 'Drug' ? { ...each, studyId: review.studies[1] } : each));
+  await body(review.admin.post(`${review.path}/interventions`, { sorting: { ...sorting, arms } }));
+  await review.addStudies([{ title: 'RETRACTED: Early walking', authors: 'Baker', year: 2020 }]);
+  return made;
+}
+
+story('findings are folded, dismissed and reopened, and refusals are acted on, whatever their wording', async () => {
+  const made = await reviewWithFindings();
+  const { admin, project } = made.review;
+  const dismissedKinds = async () =>
+    ((await made.get('checks')) as Schemas['ReviewChecks']).findings.flatMap(({ kind, accepted }) =>
+      accepted ? [kind] : [],
+    );
+  const page = await open(admin, `/projects/${project}/checks`, daemon, { nonsense: true });
+  await sees(page.getByRole('listitem').filter({ hasText: 'This holds in 2 analyses' }), /^Brillig \d+$/);
+  const retracted = page
+    .locator('section', { hasText: /Brillig/ })
+    .getByRole('listitem')
+    .filter({ hasText: 'Baker 2020' });
+  await click(retracted, 'Dismiss…');
+  await page.getByLabel('Reason').fill('Intended');
+  await click(page, 'Dismiss it');
+  await sees(card(page, 'Dismissed'), 'Baker 2020');
+  assert.equal((await dismissedKinds()).length, 1);
+  await click(page, 'Reopen');
+  await card(page, 'Dismissed').waitFor({ state: 'detached' });
+  assert.deepEqual(await dismissedKinds(), []);
+
+  await page.goto(`${daemon.api}/app/#/projects/${project}/studies?query=${encodeURIComponent('hip AND OR knee')}`);
+  await sees(page, /^Brillig \d+$/);
+  await page.waitForFunction(() => {
+    const { value = '', selectionStart, selectionEnd } = document.activeElement as HTMLInputElement;
+    return ['AND', 'OR'].includes(value.slice(selectionStart!, selectionEnd!));
+  });
+  await click(page, 'Find it as one phrase');
+  await page.getByText('Brillig').waitFor({ state: 'detached' });
+
+  // Another refusal of a token gets the console's own sentence, which asks to sign in again.
+  await body(asOperator(daemon, 'POST', `/v1/server/people/${admin.id}/disabled`, { disabled: true }));
+  await sees(await open(admin, '/', daemon, { nonsense: true }), /^Brillig \d+$/);
+});
