@@ -1,6 +1,6 @@
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/synthesis/domain/analysis/pooling.h"
-#include "evidenced/synthesis/domain/wording/names.h"
+#include "evidenced/synthesis/domain/identity/composed.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/results/vocabulary.h"
 

@@ -1,6 +1,6 @@
 #include "synthesis/domain/analysis/namesakes.h"
 
-#include "evidenced/synthesis/domain/wording/names.h"
+#include "evidenced/synthesis/domain/identity/composed.h"
 
 evd_uuid evd_namesake_key(const struct evd_glossary *glossary, struct evd_term name, struct evd_arena *scratch) {
     const struct evd_glossary_entry *entry = evd_glossary_find(glossary, name.key);

@@ -2,7 +2,7 @@
 
 #include "domain/forms/answer_bound.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
-#include "evidenced/synthesis/domain/wording/names.h"
+#include "evidenced/synthesis/domain/identity/composed.h"
 #include "synthesis/domain/analysis/direction.h"
 #include "synthesis/domain/results/vocabulary.h"
 

@@ -119,18 +119,6 @@ struct evd_meta_time evd_meta_time_of(struct evd_text name) {
         .name = name, .has_days = follow_up.kind == EVD_FOLLOW_UP_DAYS, .days = follow_up.length};
 }
 
-struct evd_meta_time evd_time_end_of(struct evd_text time, struct evd_arena *arena) {
-    const char *to = strstr(evd_text_copy(arena, time).bytes, " to ");
-    return evd_meta_time_of(to == NULL ? time : evd_text_from(to + strlen(" to ")));
-}
-
-struct evd_text evd_label_without_unstated_time(struct evd_text label, struct evd_arena *arena) {
-    static const char placeholder[] = ", Not specified";
-    const char *whole = evd_text_copy(arena, label).bytes, *found = strstr(whole, placeholder);
-    return found == NULL ? label
-                         : evd_text_print(arena, "%.*s%s", (int)(found - whole), whole, found + strlen(placeholder));
-}
-
 const char *evd_finding_times(const struct evd_pooling *pooling, struct evd_text subgroup, struct evd_arena *arena) {
     const struct evd_time_set set = times_of_finding(pooling, subgroup, arena);
     return evd_time_set_words(&set, arena);

@@ -3,33 +3,11 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
+#include "evidenced/synthesis/domain/identity/composed.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
 
 static struct evd_text after(struct evd_text text, size_t skipped) {
     return (struct evd_text){text.bytes + skipped, text.size_bytes - skipped};
-}
-
-bool evd_title_rest_is_time(struct evd_text rest, const void *definition) {
-    const struct evd_texts times = ((const struct evd_analysis_definition *)definition)->times;
-    const bool is_bracketed = evd_text_starts_with(rest, EVD_TEXT(" (")) && evd_text_ends_with(rest, EVD_TEXT(")"));
-    size_t skipped = is_bracketed || evd_text_starts_with(rest, EVD_TEXT(", ")) ? 2 : 0;
-    if (evd_text_starts_with(rest, EVD_TEXT(" at "))) skipped = 4;
-    rest.size_bytes -= is_bracketed;
-    if (skipped == 0) return rest.size_bytes == 0;
-    for (size_t i = 0; i < times.count; i++)
-        if (evd_text_equal_ignoring_case(times.items[i], after(rest, skipped))) return true;
-    return evd_follow_up_of(after(rest, skipped)).kind != EVD_FOLLOW_UP_UNKNOWN;
-}
-
-static bool ends_judged_outcome(struct evd_text rest, const void *unused) {
-    (void)unused;
-    return rest.size_bytes == 0 || rest.bytes[0] == ':' || evd_text_starts_with(rest, EVD_TEXT(" at ")) ||
-           (rest.bytes[0] == ',' && evd_judged_rest_is_time(rest));
-}
-
-static bool ends_chosen_outcome(struct evd_text rest, const void *unused) {
-    (void)unused;
-    return evd_text_starts_with(rest, EVD_TEXT(", "));
 }
 
 evd_uuid evd_subgroups_scope(const struct evd_analysis_definition *definition, const struct evd_glossary *glossary) {
@@ -143,11 +121,11 @@ static void label_subgroups(struct evd_analysis_definition *to, struct evd_words
 /* The label of a result has its outcome first, and its unit among the parts after that. */
 static struct evd_text relabel_result(struct evd_words *words, evd_uuid form, struct evd_text label, int64_t units_ms) {
     const struct evd_glossary_entry *outcome = NULL;
-    label = evd_words_relabel_title(words, form, label, ends_chosen_outcome, NULL, &outcome);
+    label = evd_words_relabel_title(words, form, label, evd_rest_ends_label_part, NULL, &outcome);
     if (outcome == NULL || outcome->first_unit == outcome->last_unit) return label;
     struct evd_text corrected = {0};
     for (size_t start = 0, end = 0; start < label.size_bytes; start = end += 2) {
-        while (end < label.size_bytes && !ends_chosen_outcome(after(label, end), NULL))
+        while (end < label.size_bytes && !evd_rest_ends_label_part(after(label, end), NULL))
             end++;
         struct evd_text part = {label.bytes + start, end - start};
         if (start > outcome->label.size_bytes)
@@ -184,8 +162,8 @@ struct evd_analysis_definition *evd_definition_labelled(const struct evd_analysi
     words->doubts = NULL; /* the rest repeats the outcomes */
     EVD_COPY_LIST(words->arena, to->bias_results);
     for (size_t i = 0; i < to->bias_results.count; i++)
-        to->bias_results.items[i] =
-            evd_words_relabel_title(words, to->form, to->bias_results.items[i], ends_judged_outcome, NULL, NULL);
+        to->bias_results.items[i] = evd_words_relabel_title(words, to->form, to->bias_results.items[i],
+                                                            evd_rest_ends_judged_outcome, NULL, NULL);
     EVD_COPY_LIST(words->arena, to->choices);
     for (size_t i = 0; i < to->choices.count; i++)
         label_choice(&to->choices.items[i], words, to->form, units_ms, chosen_ms);

@@ -14,7 +14,4 @@
 struct evd_analysis_definition *evd_definition_labelled(const struct evd_analysis_definition *from,
                                                         struct evd_words *words, int64_t units_ms, int64_t chosen_ms);
 
-/** For a title that people wrote: is the rest nothing, or a time? `definition` is an evd_analysis_definition. */
-bool evd_title_rest_is_time(struct evd_text rest, const void *definition);
-
 #endif

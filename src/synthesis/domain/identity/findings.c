@@ -1,4 +1,5 @@
 #include "evidenced/synthesis/domain/identity/findings.h"
+#include "evidenced/synthesis/domain/identity/composed.h"
 
 #include "synthesis/domain/identity/definition.h"
 

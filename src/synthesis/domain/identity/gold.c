@@ -6,6 +6,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
+#include "evidenced/synthesis/domain/identity/composed.h"
 #include "synthesis/domain/results/reported.h"
 
 static bool is_outcome(const struct evd_glossary_entry *entry) {
@@ -39,12 +40,6 @@ void evd_dataset_label(struct evd_dataset *dataset, const struct evd_form_naming
         own = evd_glossary_holder(glossary, evd_outcome_scope(naming->form), question->label, scratch);
         if (own != NULL) question->outcome = own->id;
     }
-}
-
-bool evd_judged_rest_is_time(struct evd_text rest) {
-    if (rest.size_bytes == 0 || rest.bytes[0] != ',') return true;
-    const struct evd_text time = evd_text_trim((struct evd_text){rest.bytes + 1, rest.size_bytes - 1});
-    return evd_follow_up_of(time).kind != EVD_FOLLOW_UP_UNKNOWN;
 }
 
 struct identifying {

@@ -7,7 +7,7 @@ static const struct evd_glossary_entry *removed_as(const struct evd_glossary *gl
                                                    struct evd_text label, int64_t at_ms, struct evd_arena *scratch) {
     for (const struct evd_glossary_entry *each = glossary->entries; each != NULL; each = each->next)
         if (each->main == each && evd_uuid_equal(each->scope, scope) &&
-            evd_text_starts_with(label, evd_entry_label_at(each, at_ms)) &&
+            (each->is_removed || each->first_span != each->last_span) &&
             evd_text_equal(label, evd_label_then(glossary, scope, each->label, at_ms, scratch)))
             return each;
     return NULL;

@@ -5,6 +5,7 @@
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/imported/domains.h"
 #include "evidenced/synthesis/domain/imported/spelling.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/results/descriptions.h"
 
 #include <assert.h>
@@ -100,7 +101,8 @@ static const struct evd_question *support_question(const struct evd_definition *
     const struct evd_form_version *version = evd_definition_version(definition);
     if (domain == NULL || domain + 1 == version->questions.items + version->questions.count) return NULL;
     const struct evd_question *next = domain + 1;
-    bool belongs = next->kind.value == EVD_QUESTION_TEXT && evd_text_starts_with(next->label, domain->label) &&
+    bool belongs = next->kind.value == EVD_QUESTION_TEXT &&
+                   (evd_text_equal(next->label, domain->label) || evd_title_extends(next->label, domain->label)) &&
                    evd_question_within(definition, next) == evd_question_within(definition, domain);
     return belongs ? next : NULL;
 }

@@ -1,6 +1,7 @@
 /* The roles that an import proposes for a file's analyses. A person can change each of them. */
 #include "evidenced/base/array.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/imported/parts.h"
 
 #include <assert.h>
@@ -46,8 +47,7 @@ static evd_uuid repeated_analysis(struct evd_uuid_map *seen, const struct evd_po
 static bool extends_title(const struct evd_imported_review *review, const struct evd_imported_analysis *given) {
     for (const struct evd_imported_analysis *each = review->analyses; each < given; each++)
         if (evd_text_equal(each->comparison, given->comparison) &&
-            each->outcome_title.size_bytes < given->outcome_title.size_bytes &&
-            evd_text_starts_with(given->outcome_title, each->outcome_title))
+            evd_title_extends(given->outcome_title, each->outcome_title))
             return true;
     return false;
 }

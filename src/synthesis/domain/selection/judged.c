@@ -1,5 +1,6 @@
 #include "synthesis/domain/selection/judged.h"
-#include "evidenced/synthesis/domain/wording/names.h"
+
+#include "evidenced/synthesis/domain/identity/composed.h"
 
 static size_t end_of(const struct evd_elements *elements, size_t element) {
     size_t end = element + 1;

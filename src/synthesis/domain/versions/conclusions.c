@@ -5,6 +5,7 @@
 #include "evidenced/synthesis/domain/analysis/time_words.h"
 #include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/domain/grade/conclusion.h"
+#include "evidenced/synthesis/domain/identity/composed.h"
 #include "synthesis/domain/selection/restrictions.h"
 
 #include <assert.h>
@@ -201,7 +202,8 @@ static bool have_other_results(const struct evd_grade_conclusion *before, const 
 static bool times_differ(struct evd_text before, struct evd_text after, bool has_other_results,
                          struct evd_arena *arena) {
     if (before.size_bytes == 0 || after.size_bytes == 0) return false;
-    const struct evd_meta_time was = evd_time_end_of(before, arena), is = evd_time_end_of(after, arena);
+    const struct evd_meta_time was = evd_meta_time_of(evd_times_end_of(before, arena)),
+                               is = evd_meta_time_of(evd_times_end_of(after, arena));
     if (was.has_days && is.has_days) {
         if (fabs(was.days - is.days) > fmax(was.days, is.days) / 10) return true;
         if (was.name.size_bytes == before.size_bytes && is.name.size_bytes == after.size_bytes) return false;

@@ -140,6 +140,10 @@ bool evd_title_ends_with_part(struct evd_text title, struct evd_text part, struc
     return evd_text_ends_with(title, evd_text_print(arena, ": " EVD_TEXT_FMT, EVD_TEXT_ARG(part)));
 }
 
+bool evd_title_extends(struct evd_text title, struct evd_text other) {
+    return title.size_bytes > other.size_bytes && evd_text_starts_with(title, other);
+}
+
 bool evd_title_is_event(struct evd_text title, struct evd_text event) {
     const struct evd_text start = evd_text_cut(title, event.size_bytes);
     if (start.size_bytes == 0 || !evd_text_equal_ignoring_case(start, event)) return false;
@@ -153,10 +157,6 @@ bool evd_title_is_kind_of(struct evd_text title, struct evd_text event, struct e
 
 bool evd_title_may_state_time(struct evd_text title, struct evd_arena *arena) {
     return strstr(evd_text_copy(arena, title).bytes, " at ") != NULL;
-}
-
-size_t evd_time_lead_bytes(struct evd_text rest) {
-    return evd_text_starts_with(rest, EVD_TEXT(" at ")) ? strlen(" at ") : evd_text_starts_with(rest, EVD_TEXT(","));
 }
 
 const char *evd_title_separator(const char *title) {
@@ -174,11 +174,6 @@ const char *evd_title_quoted(struct evd_text title, struct evd_arena *arena) {
 
 struct evd_text evd_name_with_range(const char *name, const char *range, struct evd_arena *arena) {
     return evd_title_has_name(name, range) ? evd_text_from(name) : evd_text_print(arena, "%s (%s)", name, range);
-}
-
-bool evd_name_joins(struct evd_text name, struct evd_text part, struct evd_arena *arena) {
-    return evd_text_starts_with(name, evd_text_print(arena, EVD_TEXT_FMT "; ", EVD_TEXT_ARG(part))) ||
-           evd_text_ends_with(name, evd_text_print(arena, "; " EVD_TEXT_FMT, EVD_TEXT_ARG(part)));
 }
 
 bool evd_name_is_pair(const char *name) {
@@ -206,33 +201,6 @@ bool evd_title_is_file_name(struct evd_text title, struct evd_text file_name) {
     const char *rest = file_name.bytes + title.size_bytes;
     const size_t rest_bytes = file_name.size_bytes - title.size_bytes;
     return rest_bytes == 0 || (rest[0] == '.' && memchr(rest + 1, '.', rest_bytes - 1) == NULL);
-}
-
-bool evd_name_holds(struct evd_text whole, struct evd_text part) {
-    return part.size_bytes > whole.size_bytes && evd_text_starts_with(part, whole) &&
-           part.bytes[whole.size_bytes] == ',';
-}
-
-struct evd_text evd_name_after(struct evd_text name, struct evd_text start) {
-    if (start.size_bytes == 0 || !evd_text_starts_with(name, start)) return name;
-    const size_t skipped = start.size_bytes + (name.size_bytes > start.size_bytes);
-    return evd_text_trim((struct evd_text){name.bytes + skipped, name.size_bytes - skipped});
-}
-
-static bool is_addition(struct evd_text bracket) {
-    return evd_text_starts_with(bracket, EVD_TEXT("(Analysis ")) || evd_text_equal(bracket, EVD_TEXT("(total)")) ||
-           evd_text_equal(bracket, EVD_TEXT("(non-event)"));
-}
-
-struct evd_text evd_name_without_additions(struct evd_text name) {
-    while (evd_has_final_mark(name, ")")) {
-        size_t at = name.size_bytes - 1;
-        while (at > 0 && name.bytes[at] != '(')
-            at--;
-        if (at == 0 || !is_addition((struct evd_text){name.bytes + at, name.size_bytes - at})) break;
-        name = evd_text_trim((struct evd_text){name.bytes, at});
-    }
-    return name;
 }
 
 bool evd_has_final_mark(struct evd_text text, const char *marks) {

@@ -1,5 +1,6 @@
 /* Each row of each analysis, with the numbers that were extracted for it and their quotes. */
 #include "evidenced/base/array.h"
+#include "evidenced/synthesis/domain/identity/composed.h"
 #include "evidenced/synthesis/domain/manuscript/page_notices.h"
 #include "evidenced/synthesis/domain/versions/totals.h"
 #include "evidenced/synthesis/domain/wording/numbers.h"
@@ -46,24 +47,11 @@ static bool have_same_quotes(const struct evd_analysis_number *a, const struct e
 }
 
 /* Neighbours with the same quotes share a cell. */
-/* A result's name is a stored label, which has a time even if none was entered. */
-static void write_result(struct evd_buffer *out, struct evd_text name) {
-    static const struct evd_text no_time = EVD_TEXT_INIT(", Not specified, ");
-    evd_html_markup(out, "<bdi>");
-    for (size_t at = 0; at + no_time.size_bytes <= name.size_bytes; at++) {
-        if (memcmp(name.bytes + at, no_time.bytes, no_time.size_bytes) != 0) continue;
-        evd_html_text(out, "", (struct evd_text){name.bytes, at}, ", ");
-        name = (struct evd_text){name.bytes + at + no_time.size_bytes, name.size_bytes - at - no_time.size_bytes};
-        break;
-    }
-    evd_html_text(out, "", name, "</bdi></th></tr>\n");
-}
-
 static void write_source(struct evd_buffer *out, const struct evd_analysis_source *source) {
     const struct evd_analysis_number *numbers = source->numbers.items;
     evd_html_markup(out, "<tbody><tr><th scope=\"rowgroup\" colspan=\"3\">");
     if (source->arm.size_bytes > 0) evd_html_text(out, "<bdi>", source->arm, "</bdi>: ");
-    write_result(out, source->result);
+    evd_html_text(out, "<bdi>", evd_label_without_unstated_time(source->result, out->arena), "</bdi></th></tr>\n");
     for (size_t i = 0, end = 0; i < source->numbers.count; i++) {
         evd_html_text(out, "<tr><th scope=\"row\">", numbers[i].label, "</th>");
         evd_html_text(out, "<td>", numbers[i].value, "</td>");

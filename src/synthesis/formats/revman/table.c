@@ -66,8 +66,8 @@ static void start_analysis(struct reader *reader) {
                                         [EVD_REVMAN_GENERIC] = "INV|IV",
                                         [EVD_REVMAN_O_E] = "IPD"};
     struct evd_revman_builder *builder = reader->builder;
-    const struct evd_text where =
-        evd_text_print(builder->arena, "Analysis %g.%g", reader->numbers[0], reader->numbers[1]);
+    const struct evd_text number = evd_text_print(builder->arena, "%g.%g", reader->numbers[0], reader->numbers[1]),
+                          where = evd_text_print(builder->arena, "Analysis %s", number.bytes);
     size_t type = 0;
     while (type <= EVD_REVMAN_O_E && !is_listed(cell(reader, "Data Type"), types[type]))
         type++;
@@ -76,7 +76,7 @@ static void start_analysis(struct reader *reader) {
         return;
     }
     struct evd_revman_analysis *analysis = reader->analysis =
-        evd_revman_analysis_new(builder, (enum evd_revman_type)type, tail(where, strlen("Analysis ")));
+        evd_revman_analysis_new(builder, (enum evd_revman_type)type, number);
     if (analysis == NULL) return;
     analysis->comparison = reader->comparison;
     analysis->name = name_in(reader, "Name");

@@ -477,9 +477,10 @@ static void read_comparison(struct reader *reader) {
     for (const size_t depth = reader->event.depth; next_child(reader, depth);) {
         if (is_at(reader, "NAME")) title = read_name(reader);
         if (reader->event.kind != EVD_XML_START || !ends(reader->event.text, "_OUTCOME")) continue;
-        const struct evd_text where =
-            evd_text_print(reader->builder->arena, "Analysis " EVD_TEXT_FMT "." EVD_TEXT_FMT, EVD_TEXT_ARG(group),
+        const struct evd_text number =
+            evd_text_print(reader->builder->arena, EVD_TEXT_FMT "." EVD_TEXT_FMT, EVD_TEXT_ARG(group),
                            EVD_TEXT_ARG(evd_table_shown(attribute(reader, "NO"))));
+        const struct evd_text where = evd_text_print(reader->builder->arena, "Analysis %s", number.bytes);
         size_t type = 0;
         while (type <= EVD_REVMAN_O_E && !is_at(reader, elements[type]))
             type++;
@@ -488,7 +489,7 @@ static void read_comparison(struct reader *reader) {
             continue;
         }
         struct evd_revman_analysis *analysis =
-            evd_revman_analysis_new(reader->builder, (enum evd_revman_type)type, tail(where, strlen("Analysis ")));
+            evd_revman_analysis_new(reader->builder, (enum evd_revman_type)type, number);
         if (analysis == NULL) return;
         analysis->comparison = title;
         read_analysis(reader, analysis);

@@ -17,12 +17,6 @@ struct evd_meta_time {
 /** Borrows the name. */
 struct evd_meta_time evd_meta_time_of(struct evd_text name);
 
-/** "Pain" for "Pain, Not specified", where an imported file gives no time. */
-struct evd_text evd_label_without_unstated_time(struct evd_text label, struct evd_arena *arena);
-
-/** evd_meta_time_of for the end of a follow-up: "12 weeks" for that, and for "8 to 12 weeks". */
-struct evd_meta_time evd_time_end_of(struct evd_text time, struct evd_arena *arena);
-
 enum { EVD_MOST_NAMED_TIMES = 3 }; /* that one sentence names */
 
 /* Durations are reduced to their range. Other times can only be listed. Starts zeroed. */

@@ -53,7 +53,4 @@ void evd_dataset_label(struct evd_dataset *dataset, const struct evd_form_naming
 void evd_elements_identify(const struct evd_elements *elements, const struct evd_study_naming *naming,
                            struct evd_arena *arena);
 
-/** Is what follows an outcome in the name of a judgement about a time? In "Death, cardiac" it is part of a name. */
-bool evd_judged_rest_is_time(struct evd_text rest);
-
 #endif

@@ -22,6 +22,9 @@ bool evd_title_states_comparison(struct evd_text title, struct evd_text interven
 /** "Adverse events: Nausea" for "Nausea". */
 bool evd_title_ends_with_part(struct evd_text title, struct evd_text part, struct evd_arena *arena);
 
+/** "Pain: adults" extends "Pain", and "Blinding: support" extends "Blinding". */
+bool evd_title_extends(struct evd_text title, struct evd_text other);
+
 /** "Death" and "Death at 5 years" for the event "death". */
 bool evd_title_is_event(struct evd_text title, struct evd_text event);
 
@@ -30,9 +33,6 @@ bool evd_title_is_kind_of(struct evd_text title, struct evd_text event, struct e
 
 /** "Pain at discharge" does. */
 bool evd_title_may_state_time(struct evd_text title, struct evd_arena *arena);
-
-/** The size of the " at " or "," with which the rest of a typed name leads to a time, or 0. */
-size_t evd_time_lead_bytes(struct evd_text rest);
 
 /** What joins the title to a subtitle: a colon, or a dash if it has several parts already. */
 const char *evd_title_separator(const char *title);
@@ -44,20 +44,8 @@ const char *evd_title_quoted(struct evd_text title, struct evd_arena *arena);
 /** "Early (≤ 1984)", unless the name has the range already. */
 struct evd_text evd_name_with_range(const char *name, const char *range, struct evd_arena *arena);
 
-/** An import joins the differing cells of a study's rows, as in "Adults; Children". Is `part` the first or the last? */
-bool evd_name_joins(struct evd_text name, struct evd_text part, struct evd_arena *arena);
-
 /** Is the title that name, with or without its extension? */
 bool evd_title_is_file_name(struct evd_text title, struct evd_text file_name);
-
-/** Nested names are joined by commas: "Experiment 1" holds "Experiment 1, men". */
-bool evd_name_holds(struct evd_text whole, struct evd_text part);
-
-/** "men" for "Experiment 1, men" after "Experiment 1". A name that begins otherwise stays as it is. */
-struct evd_text evd_name_after(struct evd_text name, struct evd_text start);
-
-/** Without the brackets by which an import told namesakes apart, such as "(Analysis 1.2)". */
-struct evd_text evd_name_without_additions(struct evd_text name);
 
 /** Is its last character one of these ASCII marks? */
 bool evd_has_final_mark(struct evd_text text, const char *marks);

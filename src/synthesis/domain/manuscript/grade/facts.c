@@ -2,6 +2,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/domain/grade/conclusion.h"
+#include "evidenced/synthesis/domain/identity/composed.h"
 #include "evidenced/synthesis/domain/manuscript/meta_correlated.h"
 #include "evidenced/synthesis/domain/manuscript/results/plot_notes.h"
 #include "evidenced/synthesis/domain/manuscript/results/small_studies.h"

@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/domain/manuscript/results/not_pooled.h"
 
+#include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/numbers.h"
@@ -28,8 +29,7 @@ static struct evd_text subject_of(const struct evd_result_not_pooled *result, st
         subject = evd_text_print(arena, EVD_TEXT_FMT " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(subject),
                                  EVD_TEXT_ARG(result->unit));
     if (result->is_change) subject = evd_names_join(subject, ", ", EVD_TEXT("change from baseline"), arena);
-    if (!evd_text_equal(result->time, EVD_TEXT("Not specified")))
-        subject = evd_names_join(subject, ", ", result->time, arena);
+    if (!evd_time_is_unstated(result->time)) subject = evd_names_join(subject, ", ", result->time, arena);
     return evd_names_join(subject, ", ", result->subgroup, arena);
 }
 

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/synthesis/domain/identity/composed.h"
 #include "evidenced/synthesis/domain/manuscript/meta_size.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
