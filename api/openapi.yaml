@@ -53059,7 +53059,7 @@ components:
         flaggedFile:
           type: boolean
           description: With `workloadChanged`. A colleague flagged the file `subjectId`, which the caller attached, as another
-            paper.
+            paper. It is resolved once the file is confirmed or deleted.
         discussion:
           type: boolean
           description: With `workloadChanged`. The message `subjectId` was written in the discussion of the study in `studyId`.

@@ -223,12 +223,15 @@ void evd_notice_subject_want(struct evd_call *call, const struct evd_notice_cont
     *subject = (struct evd_notice_subject){0};
     if (evd_notice_is_of_task(content) || content->consensus != NULL)
         EVD_WANT(call, STUDY, content->study, &subject->study);
+    else if (content->is_flagged_file)
+        EVD_WANT(call, STUDY_FILE, content->subject, &subject->file);
     else
         EVD_WANT(call, NOTICE_RESOLUTION, content->subject, &subject->resolution);
 }
 
 bool evd_notice_is_resolved(const struct evd_inbox_item *item, const struct evd_notice_subject *subject) {
     if (item->content->consensus != NULL) return evd_consensus_notice_is_over(item->content->consensus, subject->study);
+    if (item->content->is_flagged_file) return subject->file == NULL || subject->file->check.value != EVD_FILE_FLAGGED;
     return (subject->resolution != NULL && item->content->caused < subject->resolution->base.stamp) ||
            evd_task_notice_is_over(item->content, subject->study, item->recipient);
 }

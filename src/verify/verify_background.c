@@ -110,6 +110,7 @@ static void inbox_read(struct evd_call *call, struct evd_verification *verificat
 static bool resolves(const struct evd_notice_content *content, const struct sources *found) {
     if (content == NULL || (found->study == NULL && !evd_uuid_is_nil(content->study))) return false;
     if (content->is_namesake) return found->member != NULL;
+    if (content->is_flagged_file) return true; /* a deleted file leaves no record */
     for (size_t at = 0; at < SUBJECT_KINDS; at++)
         if (found->subjects[at] != NULL) return true;
     return evd_uuid_is_nil(content->subject) || content->kind.value == 0; /* a newer version's kind */

@@ -495,10 +495,15 @@ test('a colleague flags a file, which notifies its uploader, and a person confir
     (await notices()).map(({ subjectId, studyId }: Schemas['NoticeView']) => [subjectId, studyId]),
     [[id, study]],
   );
+  assert.equal((await notices())[0].resolved, false);
   await ada.refused('StaleBase', 'POST', url, { body: { check: 'confirmed' } });
   await body(ada.post(url, { check: 'confirmed', baseCheck: 'flagged' }));
   assert.equal((await filesOf(review, study, ben))[0]!.check, 'confirmed');
+  assert.equal((await notices())[0].resolved, true);
+  await body(ben.post(url, { check: 'flagged', baseCheck: 'confirmed' }));
+  assert.equal((await notices())[0].resolved, false);
   await body(ada.ask('DELETE', `${review.path}/files/${id}`));
   assert.equal((await notices())[0].resolved, true);
+  ctl(['verify', '--control', daemon.control, '--project', review.project]);
   await ben.refused('NotFound', 'POST', url, { body: { check: 'flagged' } });
 });

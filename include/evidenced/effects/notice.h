@@ -81,10 +81,12 @@ evd_uuid evd_inbox_item_id(const struct evd_notice_content *content, evd_uuid re
 /** Insert the recipient's item unless it exists. */
 void evd_inbox_item_write(struct evd_call *call, struct evd_notice_content *content, evd_uuid recipient);
 
-/* What tells whether a notice still needs action. A task is assigned again and again, so its study decides. */
+/* What tells whether a notice still needs action. A task is assigned again and again, so its study decides. A file can
+ * be flagged again too. */
 struct evd_notice_subject {
     const struct evd_notice_resolution *resolution;
     const struct evd_study *study;
+    const struct evd_study_file *file;
 };
 
 /** For a read step: name the record for the next fetch. `subject` must stay valid until then. */

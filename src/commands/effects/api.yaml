@@ -142,7 +142,7 @@ types:
       arrivals: With `workloadChanged`, for administrators. Studies have entered a completed stage.
       departure: With `workloadChanged`, for administrators. A study with finished work has left a completed stage.
       reminder: With `workloadChanged`. An administrator reminds the caller of open work.
-      flaggedFile: With `workloadChanged`. A colleague flagged the file `subjectId`, which the caller attached, as another paper.
+      flaggedFile: With `workloadChanged`. A colleague flagged the file `subjectId`, which the caller attached, as another paper. It is resolved once the file is confirmed or deleted.
       discussion: With `workloadChanged`. The message `subjectId` was written in the discussion of the study in `studyId`.
       namesake: With `workloadChanged`, for administrators. The person in `subjectId` joined under the name of another member.
       retraction: With `workloadChanged`, for administrators. The server's list of retractions names the study in `studyId`, which the review has included.

@@ -1,7 +1,6 @@
 /* Deleting a file. A job frees its bytes. */
 #include "commands/support.h"
 #include "evidenced/domain/studies/file.h"
-#include "evidenced/effects/notice.h"
 #include "evidenced/records/list.h"
 
 struct deletion {
@@ -56,7 +55,6 @@ static void delete_derive(struct evd_call *call) {
     EVD_REPLACE_RECORD(call, study, &study);
     EVD_REPLACE_RECORD(call, file_content, &content);
     EVD_DELETE_RECORD(call, study_file, state->file);
-    if (state->file->check.value != 0) evd_notices_resolve(call, state->file->base.id);
     evd_receipt_of_record(call, &state->file->base);
 }
 
