@@ -695,9 +695,9 @@ static void pin_exports(void) {
             pin_view(table[i], session_ids(&house), house.admin,
                      "get membership 1\nget analysisHead 1\nget protocolHead 1\nget gradeHead 1\nget synthesisHead "
                      "1\nget retractionCursor "
-                     "1\nscan study 1\nscan studyMessage 1\nscan "
+                     "1\nscan study 1\nscan "
                      "deletedDefinition 0\nscan form 2\n"
-                     "scan profile 0\nscan stage 2\n");
+                     "scan profile 0\nscan stage 2\nscan studyMessage 1\n");
     pin_view(&evd_command_get_change_feed, session_ids(&house), house.admin,
              FEED_HEADS "get service 1\n" FEED_SCANS "get service 1\nswap service 1\n" FEED_HEADS
                         "get service 1\n" FEED_SCANS); /* before and after its seal */
@@ -738,7 +738,7 @@ static void pin_files(void) {
     reply_done(&checked);
     pin_view(&evd_command_delete_file, ids, person(1),
              "get membership 1\nget commandLedger 1\nget studyFile 1\nget study 1\nget fileContent 1\n"
-             "insert commandLedger 1\ninsert noticeResolution 1\nreplace study 1\nreplace fileContent 1\n"
+             "insert commandLedger 1\nreplace study 1\nreplace fileContent 1\n"
              "delete studyFile 1\n");
 }
 

@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { until } from './locks/cluster.js';
 import { newKey, type Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { dump } from './support/dump.js';
+import { deleteProject, dump, load } from './support/dump.js';
 import { choose, reconcile, taskPath } from './support/gold.js';
 import { ctl } from './support/integrity.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
@@ -127,8 +127,21 @@ test('the methods count the studies whose authors were asked, once their step is
   assert.equal(await sentence(), 'We contacted the authors of 1 study, and had a reply for none.');
 });
 
+test('only a message that the methods count moves the cut of an export', async () => {
+  const { admin, path, ada, ben, study, other, write, vote } = await team();
+  const cut = async () => (await admin.get(`${path}/exports/methods.txt`)).headers.get('as-of');
+  for (const person of [ada, ben]) await vote(person);
+  const first = await cut();
+  await write(ben, 'Which dose?', { kind: 'contact' }, study);
+  const counted = await cut();
+  assert.ok(counted! > first!);
+  await write(ben, 'Is it published?', { kind: 'contact' }, other);
+  for (let n = 0; n < 20; n++) await write(ben, `Message ${n}`, {}, other);
+  assert.equal(await cut(), counted);
+});
+
 test('messages follow a merge and a split, pass the integrity check, and travel in a dump', async () => {
-  const { review, ben, study, other, write, texts } = await team();
+  const { review, ada, ben, study, other, write, texts } = await team();
   await write(ben, 'On the duplicate', {}, other);
   await write(ben, 'On the first');
   await merge(review, other, study);
@@ -136,7 +149,12 @@ test('messages follow a merge and a split, pass the integrity check, and travel 
   await split(review, other);
   assert.deepEqual([await texts(ben), await texts(ben, other)], [['On the first'], ['On the duplicate']]);
   ctl(['verify', '--control', daemon.control, '--project', review.project]);
-  assert.match(ctl(['person', 'mentions', dump(review), 'duplicate']), /^studyMessage .* text +On the duplicate$/m);
+  const file = dump(review);
+  assert.match(ctl(['person', 'mentions', file, 'duplicate']), /^studyMessage .* text +On the duplicate$/m);
+  deleteProject(review);
+  load(daemon, file, 0, '--keep-members');
+  assert.deepEqual([await texts(ben), await texts(ada)], [['On the first'], []]);
+  ctl(['verify', '--control', daemon.control, '--project', review.project]);
 });
 
 test('an erased author keeps her message and loses her name', async () => {

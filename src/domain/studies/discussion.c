@@ -108,3 +108,7 @@ bool evd_message_counts_at(const struct evd_study_message *message, const struct
     const bool was_removed = evd_message_is_removed(message) && message->base.stamp <= stamp;
     return message->written <= stamp && !was_removed && is_settled_at(message->steps, study, stamp);
 }
+
+bool evd_message_affects_reports(const struct evd_study_message *message, const struct evd_study *study) {
+    return message->kind.value != EVD_DISCUSSION_MESSAGE && is_settled_at(message->steps, study, UINT64_MAX);
+}

@@ -4,9 +4,12 @@
 #include "evidenced/base/clock.h"
 #include "evidenced/domain/as_of.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/studies/discussion.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/seal.h"
+#include "evidenced/runtime/walk.h"
 #include "evidenced/runtime/watermark.h"
+#include "evidenced/workflow/merge.h"
 
 const struct evd_parameter evd_parameter_as_of = {.name = "asOf", .kind = EVD_PARAMETER_TEXT, .max = 40};
 
@@ -47,14 +50,42 @@ static void cover(struct last_change *last, const struct evd_record *record) {
     if (record->stamp > last->stamp) last->stamp = record->stamp;
 }
 
+static bool affects_reports(struct evd_call *call, const struct evd_study_message *message) {
+    const struct evd_study *study;
+    EVD_WANT(call, STUDY, message->study, &study);
+    evd_reader_fetch(call);
+    study = evd_study_primary_read(call, study);
+    return study != NULL && evd_message_affects_reports(message, study);
+}
+
+/*
+ * Only a message that reports count moves the cut, or the cut would reveal when a hidden one was written. Reads the
+ * messages since the last other change. If an earlier one has begun to count, its study has changed since.
+ */
+static void cover_messages(struct evd_call *call, struct last_change *last) {
+    enum { PAGE = 16 };
+    const struct evd_scan scan = {.index = EVD_INDEX_changed_messages, .descending = true, .limit = PAGE};
+    struct evd_walk walk = {0};
+    for (bool has_more = true; has_more;) {
+        struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        const struct evd_study_message *const *messages;
+        const size_t count = evd_walk_read(call, &walk, scan, &messages);
+        for (size_t i = 0; i < count && messages[i]->base.stamp > last->stamp; i++)
+            if (affects_reports(call, messages[i])) cover(last, &messages[i]->base);
+        has_more = count == PAGE && messages[count - 1]->base.stamp > last->stamp;
+        if (has_more) evd_walk_pass(&walk, &scan, messages[count - 1]);
+        evd_reader_scope_end(call, &scope);
+    }
+}
+
 /*
  * A current export must hold all acknowledged work, even if a faster clock stamped it. Work on a study writes the
- * Study, so the cut is the last change to any study, message or definition, and an unchanged project keeps its cut.
+ * Study, so the cut is the last change to any study, definition or counted message, and an unchanged project keeps its
+ * cut.
  */
 void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
     static const enum evd_index_number heads[] = {EVD_INDEX_forms, EVD_INDEX_profiles, EVD_INDEX_stages};
     static const struct evd_scan newest[] = {{.index = EVD_INDEX_changed_studies, .descending = true, .limit = 1},
-                                             {.index = EVD_INDEX_changed_messages, .descending = true, .limit = 1},
                                              {.index = EVD_INDEX_deleted_definitions, .descending = true, .limit = 1}};
     struct last_change *last = EVD_CALL_STATE(call, last_change);
     const struct evd_record *const *records;
@@ -82,6 +113,7 @@ void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
     for (size_t i = 0; i < EVD_COUNT_OF(heads) - !search->covers_stages; i++)
         for (size_t left = evd_export_scan_all(call, heads[i], &records); left > 0; left--)
             cover(last, records[left - 1]);
+    cover_messages(call, last);
 }
 
 evd_stamp evd_cut_last_change(const struct evd_call *call) {

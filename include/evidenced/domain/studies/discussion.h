@@ -48,6 +48,9 @@ enum evd_exposure_class evd_messages_class(const struct evd_membership *author, 
  */
 bool evd_message_counts_at(const struct evd_study_message *message, const struct evd_study *study, evd_stamp stamp);
 
+/** Would a current report count the message, unless it is removed? Only a contact or reply on settled steps counts. */
+bool evd_message_affects_reports(const struct evd_study_message *message, const struct evd_study *study);
+
 static inline bool evd_message_is_removed(const struct evd_study_message *message) {
     return !evd_uuid_is_nil(message->removed_by);
 }
