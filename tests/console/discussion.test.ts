@@ -54,6 +54,8 @@ story('a message from screening shows after the partner’s vote, beside contact
   await sees(bens, 'We randomised');
   await bens.keyboard.press('d');
   await textbox(bens, 'Write to the team').and(bens.locator(':focus')).fill(text);
+  await bens.getByRole('button', { name: 'Close the discussion' }).click();
+  await click(bens, 'Keep editing');
   await click(bens, 'Send');
   await sees(bens.getByRole('log'), text);
   await audit(bens, 'discussion-screening');
@@ -84,4 +86,11 @@ story('a message from screening shows after the partner’s vote, beside contact
     messages.map(({ kind }: Schemas['MessageView']) => kind),
     ['message', 'contact', 'reply'],
   );
+
+  await click(page, 'Correct it');
+  await textbox(page, 'Your reply').fill('You are right');
+  await click(page, 'Accept the query');
+  await page.waitForURL(/reconcile/);
+  await page.goto(`${daemon.api}/app/#${project}/inbox`);
+  await sees(page, 'To correct: The supplement says otherwise.');
 });

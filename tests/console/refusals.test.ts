@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { Failure } from '../../web/src/api/failure.js';
-import { sentenceOf, UNUSABLE } from '../../web/src/api/refusals.js';
+import { sentenceOf, stageOf, UNUSABLE } from '../../web/src/api/refusals.js';
 
 test('a refusal is worded by its outcome and cause, whatever its detail says', () => {
   const detail = 'Twas brillig.';
@@ -11,6 +11,18 @@ test('a refusal is worded by its outcome and cause, whatever its detail says', (
   assert.equal(new Failure({ outcome: 'Malformed', detail }).message, detail);
   assert.equal(new Failure({ outcome: 'Unauthenticated', detail }).message, sentenceOf('Unauthenticated'));
   assert.equal(new Failure({ outcome: 'Unauthenticated', cause: 'accountDisabled', detail }).message, detail);
+});
+
+test('a remedy opens the stage that refused', () => {
+  const stages = [
+    { id: 's1', status: 'Active' as const },
+    { id: 's2', status: 'Completed' as const },
+    { id: 's3', status: 'Completed' as const },
+  ];
+  assert.equal(stageOf({ outcome: 'StageCompleted' }, stages, '#/extract/s3/x'), 's3');
+  assert.equal(stageOf({ outcome: 'StageCompleted' }, stages, '#/screen/s1/x'), 's2');
+  assert.equal(stageOf({ outcome: 'StudyBusy' }, stages, '#/screen/s1/x'), 's1');
+  assert.equal(stageOf({ outcome: 'StudyBusy' }, stages, '#/studies/x'), undefined);
 });
 
 for (const file of ['error_codes.def', 'outcome.def'])

@@ -137,3 +137,13 @@ export function remedyOf(refusal: Refusal, hasRole: (...roles: Schemas['Role'][]
     .flatMap((code) => rowOf(code)?.remedies ?? [])
     .find(({ roles }) => !roles || hasRole(...roles));
 }
+
+type Stage = Pick<Schemas['StageView'], 'id' | 'status'>;
+
+/** The stage whose settings resolve a refusal on the page at `address`, since the refusal itself names none. */
+export function stageOf({ outcome }: Refusal, stages: Stage[], address: string): string | undefined {
+  const isOnPage = ({ id }: Stage) => address.includes(id);
+  if (outcome !== 'StageCompleted') return stages.find(isOnPage)?.id;
+  const completed = stages.filter(({ status }) => status === 'Completed');
+  return (completed.find(isOnPage) ?? completed[0] ?? stages.find(isOnPage))?.id;
+}

@@ -1,7 +1,7 @@
 import { useContext } from 'preact/hooks';
 import { Failure } from '../api/project-api';
 import { ProjectContext } from '../api/context';
-import { remedyOf } from '../api/refusals';
+import { remedyOf, stageOf } from '../api/refusals';
 
 const OPEN_STUDY = /\/(?:screen|extract)\/([\w-]+\/[\w-]+)/;
 
@@ -9,11 +9,13 @@ const OPEN_STUDY = /\/(?:screen|extract)\/([\w-]+\/[\w-]+)/;
 export function RemedyLink({ error }: { error: unknown }) {
   const project = useContext(ProjectContext);
   if (!project || !(error instanceof Failure)) return null;
-  const remedy = remedyOf(error.result.problem ?? error.result, project.hasRole);
+  const refusal = error.result.problem ?? error.result;
+  const remedy = remedyOf(refusal, project.hasRole);
   if (!remedy) return null;
   const study = remedy.path === 'changes' && OPEN_STUDY.exec(location.hash)?.[1];
+  const subject = remedy.path === 'stages' ? stageOf(refusal, project.stages, location.hash) : study;
   // A change is requested for one study, on its page.
   const page = remedy.path === 'changes' ? 'studies' : remedy.path;
-  const href = study ? project.link(remedy.path, study) : project.link(page);
+  const href = subject ? project.link(remedy.path, subject) : project.link(page);
   return href === location.hash ? null : <a href={href}>{remedy.label}</a>;
 }

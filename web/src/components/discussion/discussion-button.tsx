@@ -1,14 +1,19 @@
 import { createPortal } from 'preact/compat';
 import { useContext, useState } from 'preact/hooks';
-import { Dialog } from '../../ui/dialog';
+import { askToDiscard, Dialog } from '../../ui/dialog';
 import { Icon } from '../../ui/icon';
 import { useShortcuts } from '../../ui/shortcuts';
+import { hasUnsavedInput } from '../../ui/unsaved';
 import { LazyDiscussion, useDiscussion, type DiscussionProps } from './use-discussion';
 
 type Props = DiscussionProps & {
   /** Reads nothing until it is opened, for screening, where each request delays the next study. */
   hidesCount?: boolean;
 };
+
+async function close(dialog: HTMLDialogElement) {
+  if (!hasUnsavedInput(dialog) || (await askToDiscard())) dialog.close();
+}
 
 /** Opens the study's discussion over the page, also on D. */
 export function DiscussionButton({ study, stage, hidesCount }: Props) {
@@ -27,11 +32,14 @@ export function DiscussionButton({ study, stage, hidesCount }: Props) {
       {opened &&
         createPortal(
           <Dialog title="Discussion" onClose={() => setOpened(undefined)}>
-            <form method="dialog" class="closes-discussion">
-              <button class="quiet" aria-label="Close the discussion">
-                <Icon name="cross" />
-              </button>
-            </form>
+            <button
+              type="button"
+              class="quiet closes-discussion"
+              aria-label="Close the discussion"
+              onClick={({ currentTarget }) => close(currentTarget.closest('dialog')!)}
+            >
+              <Icon name="cross" />
+            </button>
             <Discussion {...opened} />
           </Dialog>,
           document.body,

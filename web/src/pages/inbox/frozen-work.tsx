@@ -8,7 +8,7 @@ export function FrozenWork({ stage }: { stage: Schemas['StageView'] }) {
   return (
     <OpenWork stage={stage}>
       This stage is completed, but work is open in it or before it. To resolve a conflict or compare answers in it,{' '}
-      <a href={link('stages')}>reopen the stage</a>.
+      <a href={link('stages', stage.id)}>reopen the stage</a>.
     </OpenWork>
   );
 }

@@ -69,11 +69,12 @@ export function noticeText(notice: Notice, stages: Schemas['StageView'][], resul
   }
   if (notice.kind === 'reviewRequested' && !notice.studyId)
     return { sentence: 'You take over from a colleague: answer what was added to the form', path: 'my-forms' };
-  if (notice.arrivals) return { sentence: `${stage} is completed, but new studies have entered it`, path: 'stages' };
+  const settings = name ? `stages/${notice.subjectId}` : 'stages';
+  if (notice.arrivals) return { sentence: `${stage} is completed, but new studies have entered it`, path: settings };
   if (notice.departure)
     return {
       sentence: `${stage} is completed, but a study with finished work has left it`,
-      path: notice.studyId ? `studies/${notice.studyId}` : 'stages',
+      path: notice.studyId ? `studies/${notice.studyId}` : settings,
     };
   return (
     NOTICES[notice.kind]?.(stage, notice.studyId ? `studies/${notice.studyId}` : 'inbox') ?? {

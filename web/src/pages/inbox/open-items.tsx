@@ -9,10 +9,15 @@ import { Card, ErrorNote } from '../../ui/layout';
 import { FrozenWork } from './frozen-work';
 import { POLL_MS } from './use-inbox';
 
+/** An accepted query still marks its results, until the answer is corrected. */
+const WAITING = ['open', 'accepted'] as const;
+
 async function readOpenItems(api: ProjectApi, stages: Schemas['StageView'][]) {
   const forms = [...new Set(stages.flatMap(({ formId }) => formId ?? []))];
   const [queries, requests] = await Promise.all([
-    Promise.all(forms.map((form) => api.all('/forms/{form}/queries', { form }, { queryState: 'open' }))),
+    Promise.all(
+      WAITING.flatMap((queryState) => forms.map((form) => api.all('/forms/{form}/queries', { form }, { queryState }))),
+    ),
     Promise.all(stages.map(({ id }) => api.all('/stages/{stage}/change-requests', { stage: id }))),
   ]);
   return { queries: queries.flat(), requests: requests.flat().filter(({ state }) => state === 'open') };
@@ -24,7 +29,12 @@ export function OpenItems() {
   const completed = hasRole('admin') ? stages.filter(({ status }) => status === 'Completed') : [];
   const requests = value?.requests ?? [];
   const rows = [
-    ...(value?.queries ?? []).map(({ id, studyId, message }) => ({ id, studyId, kind: 'Query', text: message })),
+    ...(value?.queries ?? []).map(({ id, studyId, state, message }) => ({
+      id,
+      studyId,
+      kind: state === 'open' ? 'Query' : 'To correct',
+      text: message,
+    })),
     ...requests.flatMap(({ id, studyId, reason }) =>
       studyId ? { id, studyId, kind: 'Change request', text: reason } : [],
     ),

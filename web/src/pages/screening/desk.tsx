@@ -58,7 +58,7 @@ export function Desk({ study, tags, highlights, status, votes, voterOfReason, ch
   const notes = (
     <>
       <CriteriaChange profile={options.profile} />
-      <DeskDiscussion study={study.id} profile={options.profile.id} />
+      <DeskDiscussion study={study.id} profile={options.profile.id} hidesCount={!votes} />
       {children}
     </>
   );

@@ -66,7 +66,7 @@ export function LeavingDialog({ member, name, suggestsStaying, onClose, onDone }
             {completedStages.length > 0 ? (
               <Note tone="warn">
                 <span class="grow">First reopen {completedStages.map(stageName).join(', ')}.</span>
-                <a href={link('stages')}>Open the stages</a>
+                <a href={link('stages', completedStages[0]!)}>Open the stage</a>
               </Note>
             ) : (
               <Form

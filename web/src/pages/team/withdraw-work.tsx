@@ -55,7 +55,7 @@ export function WithdrawWork({ member, name, onClose, onDone }: Props) {
                 <span class="grow">
                   This would change completed work. First reopen {counts.completedStages.map(stageName).join(', ')}.
                 </span>
-                <a href={link('stages')}>Open the stages</a>
+                <a href={link('stages', counts.completedStages[0]!)}>Open the stage</a>
               </Note>
             ) : counts.external ? (
               <Note tone="warn">
