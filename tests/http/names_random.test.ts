@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Daemon } from './support/daemon.js';
-import { Renaming, seeds } from './support/renaming.js';
+import { Renaming, seeds, work } from './support/renaming.js';
 
 let daemon: Daemon;
 before(async () => {
@@ -17,3 +17,9 @@ for (const seed of seeds(2))
     assert.ok(dismissed.has('leftOut'));
     await renaming.assertComplete();
   });
+
+test('a version knows a removed outcome whose label another outcome had in between', async () => {
+  const renaming = await Renaming.of(daemon, 2);
+  await renaming.takeUnchecked(renaming.remove('stroke'), renaming.reuse('cure', 'stroke'), renaming.relabel('cure'));
+  await renaming.take(work('save a version', (made) => made.saveVersion()));
+});

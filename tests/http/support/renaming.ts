@@ -74,7 +74,7 @@ export class Renaming {
     });
 
   /** If `from` is listed, it first gets another label. */
-  private reuse = (id: string, from: string) =>
+  reuse = (id: string, from: string) =>
     harmless(`give ${id} the label of ${from}`, async ({ labels }) => {
       const [one, former] = [labels.get(id), labels.get(from)];
       const { label } = former;
@@ -85,7 +85,7 @@ export class Renaming {
       await this.publish(one);
     });
 
-  private remove = (id: string) =>
+  remove = (id: string) =>
     harmless(`remove ${id}`, async ({ labels }) => {
       const one = labels.get(id);
       if (labels.namesakes(one).length > 0) await this.giveUnusedLabel(one);

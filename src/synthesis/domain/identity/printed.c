@@ -13,6 +13,17 @@ static const struct evd_glossary_entry *removed_as(const struct evd_glossary *gl
     return NULL;
 }
 
+/* A removed entry gets its plain label back when another that took it is renamed again. */
+static const struct evd_glossary_entry *last_removed_under(struct evd_word word) {
+    const struct evd_glossary_entry *last = NULL;
+    for (const struct evd_glossary_entry *each = word.glossary->entries; each != NULL; each = each->next)
+        if (each->is_removed && evd_uuid_equal(each->scope, word.scope) &&
+            evd_uuid_equal(each->last_span->key, word.key) && each->last_span->until_ms < word.at_ms &&
+            (last == NULL || each->last_span->until_ms > last->last_span->until_ms))
+            last = each;
+    return last == NULL ? NULL : last->main;
+}
+
 struct evd_text evd_label_now(const struct evd_glossary *glossary, evd_uuid scope, struct evd_text label,
                               int64_t printed_ms, struct evd_arena *scratch) {
     if (label.size_bytes == 0) return label;
@@ -21,10 +32,7 @@ struct evd_text evd_label_now(const struct evd_glossary *glossary, evd_uuid scop
     const struct evd_glossary_entry *entry = evd_word_holder(word);
     if (entry == NULL && label.bytes[label.size_bytes - 1] == ')')
         entry = removed_as(glossary, scope, label, printed_ms, scratch);
-    if (entry == NULL) {
-        entry = evd_word_former_holder(word);
-        if (entry != NULL && !(entry->is_removed && evd_uuid_equal(entry->last_span->key, word.key))) entry = NULL;
-    }
+    if (entry == NULL && evd_word_former_holder(word) != NULL) entry = last_removed_under(word);
     if (entry != NULL)
         return evd_uuid_equal(evd_name_key(entry->label, scratch), word.key) && entry->first_span == entry->last_span
                    ? label
