@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/synthesis/domain/amendments/net_changes.h"
+#include "synthesis/domain/amendments/change_text.h"
 
 static struct evd_arena *arena(void) {
     static struct evd_arena shared;
@@ -439,7 +440,26 @@ START_TEST(a_change_that_somebody_explained_stays_an_amendment) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: amendments", a_change_that_somebody_explained_stays_an_amendment,
+static struct evd_protocol_change leaving_out(const char *summary, const char *reason) {
+    struct evd_change_text wording = evd_change_text_new(arena());
+    evd_buffer_add_text(&wording.summary, evd_text_from(summary));
+    evd_lines_add(&wording.after, "Model: ", EVD_TEXT("REML"));
+    evd_lines_add(&wording.after, "Left out: ", evd_text_from(reason));
+    return evd_change_of(EVD_AMENDED_CRITERIA, &(struct evd_record){0}, evd_uuid_nil(), &wording);
+}
+
+START_TEST(joined_changes_repeat_no_setting_and_keep_each_typed_reason_whole) {
+    const struct evd_protocol_change changes[] = {leaving_out("A.", "Small\nSee p. 2"),
+                                                  leaving_out("B.", "Old\nSee p. 2")};
+    const struct evd_amendment joined = evd_changes_join(changes, 2, arena());
+    ck_assert_str_eq(string(joined.summary), "A. B.");
+    ck_assert_str_eq(string(joined.before), "");
+    ck_assert_str_eq(string(joined.after), "Model: REML\nLeft out: Small\nSee p. 2\nLeft out: Old\nSee p. 2");
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: amendments", joined_changes_repeat_no_setting_and_keep_each_typed_reason_whole,
+              a_change_that_somebody_explained_stays_an_amendment,
               stating_the_question_is_no_change_but_clearing_and_restating_it_is,
               the_kind_of_question_changes_only_if_it_was_stated, an_event_or_a_rank_changes_only_if_it_was_stated,
               a_first_event_is_a_change_only_if_it_reverses_the_sides_of_counts, criteria_are_compared_by_line,
