@@ -262,6 +262,7 @@ static enum evd_ctl_exit accept_finding(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_checks_accept = {
     EVD_CTL_PROJECT_VERB("checks accept", "FINDING", ID, 1, EVD_CTL_CHANGING, EVD_CTL_TAKES(REASON)),
     .summary = "Accept a finding as intended, until its facts change.",
+    .details = "FINDING is its id or its key. By its key, the acceptance also outlasts a rename.",
     .run = accept_finding,
 };
 

@@ -1,4 +1,4 @@
-// A dismissal stores its finding's key, so no rename reopens it. The old id is stored too until the activation.
+// A dismissal stores its finding's key, so no rename reopens it. A project from before the activation keeps its old ids too.
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { pooled } from './support/analyses.js';
@@ -52,10 +52,11 @@ test('before the activation a dismissal is stored under the old id, and the key 
   assert.deepEqual([reopened.key, reopened.accepted], [key, undefined]);
 
   await body(asOperator(daemon, 'POST', '/v1/operator/upgrade/activation'));
+  assert.equal((await finding()).id, reopened.id, 'the activation changes no id');
   await made.post('checks/accept', { findingId: reopened.id, reason: 'By its old id' });
   assert.deepEqual([(await finding()).id, (await finding()).accepted?.reason], [reopened.id, 'By its old id']);
   await made.post('checks/reopen', { findingId: reopened.id });
-  await made.post('checks/accept', { findingId: (await finding()).id, reason: 'By its key' });
+  await made.post('checks/accept', { findingId: key, reason: 'By its key' });
   await rename('Deaths');
   assert.deepEqual([(await finding()).id, (await finding()).accepted?.reason], [key, 'By its key']);
 });

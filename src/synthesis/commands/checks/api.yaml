@@ -34,7 +34,7 @@ types:
     description: The finding to accept.
     members:
       findingId: The finding's id, from this or an earlier release.
-      key: Its key. Without it, an acceptance from before the activation of release 0.9.0 ends with a rename.
+      key: Its key. Send it where it differs from the id, or a rename ends the acceptance.
       reason: Why it is intended.
   reopen_finding_request:
     description: The finding to reopen.
@@ -48,7 +48,7 @@ types:
   review_finding:
     description: One thing to settle or accept.
     members:
-      id: What accepts or reopens it. That is its key, or the id that release 0.8.0 gives it if it was accepted under that or release 0.9.0 is not activated.
+      id: What accepts or reopens it. That is its key, unless the project was created before the activation of release 0.9.0. Such a project keeps the ids of 0.8.0.
       key: A digest of its kind, its cause, the ids of its subjects and its numbers. No name or sentence is part of it.
       kind: One of the kinds in docs/api/findings.md#checks. Later releases may add kinds.
       cause: A code that tells the findings of one kind apart. For `analysis` it may be a reason for not pooling. Later releases may add causes.

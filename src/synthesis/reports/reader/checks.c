@@ -3,7 +3,6 @@
 
 #include "evidenced/domain/references/duplicate.h"
 #include "evidenced/domain/stages/summary.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/checks/analyses.h"
 #include "evidenced/synthesis/domain/checks/project.h"
@@ -233,12 +232,18 @@ static struct evd_acceptance_view *show_acceptance(const struct evd_finding_acce
     return evd_arena_copy(arena, &view, sizeof view);
 }
 
-/* Each finding comes with its old id, and gets the id by which a request dismisses or reopens it. */
+/*
+ * Each finding comes with its old id, and gets the id by which a request dismisses or reopens it. In a project from an
+ * earlier release an open finding keeps the old id, because a program may have stored it.
+ */
 static void read_acceptances(struct evd_call *call, struct evd_review_checks *view) {
+    if (view->findings.count == 0) return;
     struct evd_finding_ids *ids = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_finding_ids, view->findings.count);
     for (size_t i = 0; i < view->findings.count; i++)
         ids[i] = (struct evd_finding_ids){.key = view->findings.items[i].key, .old_id = view->findings.items[i].id};
-    const struct evd_dismissal *dismissals = evd_dismissals_read(call, ids, view->findings.count);
+    const struct evd_project *project;
+    EVD_WANT(call, PROJECT, call->ids.project, &project);
+    const struct evd_dismissal *dismissals = evd_dismissals_read(call, ids, view->findings.count); /* fetches both */
     for (size_t i = 0; i < view->findings.count; i++) {
         struct evd_review_finding *finding = &view->findings.items[i];
         /* Only a confirmation settles an outdated rating. */
@@ -246,7 +251,7 @@ static void read_acceptances(struct evd_call *call, struct evd_review_checks *vi
             finding->accepted = show_acceptance(dismissals[i].acceptance, evd_call_arena(call));
         if (finding->accepted != NULL)
             finding->id = dismissals[i].id;
-        else if (evd_call_level(call) >= EVD_LEVEL_FINDING_KEYS)
+        else if (project != NULL && project->has_keys_as_ids)
             finding->id = finding->key;
         view->open_count += finding->accepted == NULL;
     }
