@@ -36435,7 +36435,7 @@ components:
             - string
             - "null"
           format: uuid
-          description: Its key. Without it, an acceptance from before the activation of release 0.9.0 ends with a rename.
+          description: Its key. Send it where it differs from the id, or a rename ends the acceptance.
         reason:
           type: string
           maxLength: 2000
@@ -52493,7 +52493,7 @@ components:
         - type: urn:evidenced:problem:method-not-allowed
           title: Method not allowed
           status: 405
-          detail: This resource does not support that method; see `Allow`.
+          detail: This resource does not support that method. The Allow header lists those that it does.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: MethodNotAllowed
           retryable: false
@@ -59721,8 +59721,8 @@ components:
         id:
           type: string
           format: uuid
-          description: What accepts or reopens it. That is its key, or the id that release 0.8.0 gives it if it was accepted under
-            that or release 0.9.0 is not activated.
+          description: What accepts or reopens it. That is its key, unless the project was created before the activation of
+            release 0.9.0. Such a project keeps the ids of 0.8.0.
         key:
           type: string
           format: uuid

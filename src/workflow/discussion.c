@@ -6,6 +6,7 @@ struct evd_study_messages evd_study_messages_read(struct evd_call *call, const s
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_buffer found;
     evd_buffer_init(&found, arena, EVD_KIB);
+    evd_reader_fetch(call); /* a vote that comes with its answers has records pending, which a scan does not allow */
     for (size_t i = 0; study != NULL && i <= study->aliases.count; i++) {
         const struct evd_value id = {.kind = EVD_VALUE_UUID,
                                      .uuid = i == 0 ? study->base.id : study->aliases.items[i - 1]};

@@ -49,7 +49,9 @@ START_TEST(every_outcome_is_a_problem_with_all_its_members) {
         ck_assert_int_eq(json_integer_value(json_object_get(json, "status")), entry->status);
         ck_assert(json_is_boolean(json_object_get(json, "retryable")));
         ck_assert_int_eq(json_is_true(json_object_get(json, "retryable")), entry->retryable);
-        ck_assert_uint_eq(json_object_size(json), 7);
+        const char *advice = evd_outcome_advice(&problem.outcome);
+        if (advice != NULL) ck_assert_str_eq(text_of(json, "advice"), advice);
+        ck_assert_uint_eq(json_object_size(json), advice == NULL ? 7 : 8);
         ck_assert_uint_ne(entry->status, 500);
         json_decref(json);
     }
