@@ -219,10 +219,7 @@ test('a file that is imported twice gets a warning, also in a dry run and in the
   );
   const second = await importCsv(review, file, '?source=Embase');
   assert.match(second.report!.repeats!.sentence, /already imported/);
-  assert.match(
-    (await expectFlow(review, { database_results: 4 })).warnings!.join(),
-    new RegExp(`${second.id} .Embase. repeats`),
-  );
+  assert.match((await expectFlow(review, { database_results: 4 })).warnings!.join(), /The import “Embase” repeats/);
   await undo(second.id);
   assert.deepEqual(
     [(await expectFlow(review, { database_results: 2 })).warnings, await repeats('?dryRun=true')],

@@ -164,6 +164,7 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
   };
   const prepared: Record<string, () => Promise<string>> = {
     getGold: () => someGold(review, anna),
+    countFileQuotes: async () => `${review.path}/files/${(await anna.ask('POST', `${review.path}/studies/${review.studies[0]}/files`, { text: '%PDF- quoted' })).json.id}/quotes`,
     getFile: async () => `${review.path}/files/${(await anna.ask('POST', `${review.path}/studies/${review.studies[0]}/files`, { text: '%PDF-' })).json.id}`,
     listInbox: async () => { // in a project where no notice is still on its way
       const quiet = await Review.create(daemon);
