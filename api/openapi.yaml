@@ -172,6 +172,9 @@ tags:
     description: The PRISMA 2020 flow, and agreement between reviewers.
   - name: Screening
     description: Profiles, votes, collective outcomes and adjudication.
+  - name: Second reading
+    description: A language model's reading of decided abstracts. The daemon only stores it, and calls no model. See
+      docs/guide/screening.md#a-second-reading-by-a-model.
   - name: Server
     description: |-
       For the operator, and for server administrators with a live session. Every operation is `NotFound` for other people.
@@ -20571,6 +20574,478 @@ paths:
         - InUse
         - Cancelled
         - ValidationFailed
+  /v1/projects/{project}/stages/{stage}/model-runs:
+    post:
+      operationId: startModelRun
+      tags:
+        - Second reading
+      summary: Start a model's run
+      description: |-
+        Records the model, its origin and the whole prompt. A run cannot be changed or deleted, and the manuscript reports it.
+        The stage may be Completed. A project can have 100 runs.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/StartModelRunRequest"
+            example:
+              profileVersion: 1
+              model: small-model
+              origin: https://models.example.org
+              prompt: Decide whether the study could meet the criteria.
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5e6f7a8b-9c0d-8e1f-a2b3-c4d5e6f7a8b9
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/StartModelRunConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: StartModelRun
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+    get:
+      operationId: listModelRuns
+      tags:
+        - Second reading
+      summary: List a stage's runs
+      description: |-
+        Newest first.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Stage"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ModelRunPage"
+              example:
+                items:
+                  - id: 5e6f7a8b-9c0d-8e1f-a2b3-c4d5e6f7a8b9
+                    stageId: 7a8b9c0d-1e2f-8a3b-9c4d-5e6f7a8b9c0d
+                    profileVersion: 1
+                    model: small-model
+                    origin: https://models.example.org
+                    prompt: Decide whether the study could meet the criteria.
+                    startedBy: 3c4d5e6f-7a8b-8c9d-8e1f-2a3b4c5d6e7f
+                    startedAt: 2026-03-01T09:30:00.000Z
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ListProjectsConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListModelRuns
+      x-capability: seeOthers
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/model-runs/{run}:
+    get:
+      operationId: getModelRun
+      tags:
+        - Second reading
+      summary: Read a run's agreement and differences
+      description: |-
+        Compares each reading with the outcome that its study had when it was read. A reading is left out while its study is Pending
+        again, merged into another or out of the stage. This reads all of the project's studies, so do not poll it.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Run"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ModelRunReport"
+              example:
+                run:
+                  id: 5e6f7a8b-9c0d-8e1f-a2b3-c4d5e6f7a8b9
+                  stageId: 7a8b9c0d-1e2f-8a3b-9c4d-5e6f7a8b9c0d
+                  profileVersion: 1
+                  model: small-model
+                  origin: https://models.example.org
+                  prompt: Decide whether the study could meet the criteria.
+                  startedBy: 3c4d5e6f-7a8b-8c9d-8e1f-2a3b4c5d6e7f
+                  startedAt: 2026-03-01T09:30:00.000Z
+                outdated: false
+                unread: 1969
+                unreadExclusions: 1871
+                inclusions: 3
+                retained: 3
+                exclusions: 47
+                questioned: 1
+                open: 1
+                reversed: 0
+                tokens: 40600
+                expectedLeast: 7
+                expectedMost: 208
+                failures: []
+                differences:
+                  - studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                    title: Peer support for asthma
+                    answer: unsure
+                    reason: The design is not stated.
+                    state: open
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ListProjectsConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetModelRun
+      x-capability: seeOthers
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/model-runs/{run}/questions:
+    get:
+      operationId: listModelQuestions
+      tags:
+        - Second reading
+      summary: List the studies that a run has not read
+      description: |-
+        Included and Excluded studies, in a fixed random order and without their decisions. A page looks at up to 100 studies, and may be
+        empty, so follow `next` until it is null. StaleBase if the criteria have changed since the run began.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Run"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ModelQuestionPage"
+              example:
+                items:
+                  - studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                    title: Peer support for asthma
+                    sentences:
+                      - We enrolled 80 adults.
+                next: null
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ListModelQuestionsConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListModelQuestions
+      x-capability: seeOthers
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/model-runs/{run}/readings:
+    post:
+      operationId: addReadings
+      tags:
+        - Second reading
+      summary: Store a model's readings
+      description: |-
+        Stores all of up to 50 readings, or none. ValidationFailed names the first whose study is not decided or was read already, or
+        whose sentence the abstract lacks. StaleBase if the criteria have changed. No study, vote or count changes.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Run"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AddReadingsRequest"
+            example:
+              readings:
+                - studyId: d1c2b3a4-9586-8776-a594-b3c2d1e0f011
+                  model: small-model
+                  answer: unsure
+                  reason: The design is not stated.
+                  sentence: 1
+                  tokens: 812
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReadingsReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/AddReadingsConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: AddReadings
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/model-runs/{run}/readings/{study}/review:
+    post:
+      operationId: reviewReading
+      tags:
+        - Second reading
+      summary: Record a second look at a questioned exclusion
+      description: |-
+        While the study stays Excluded, the exclusion then counts as kept. To reverse it, correct the vote or overrule the outcome.
+        NotFound unless the run questions this exclusion.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Run"
+        - $ref: "#/components/parameters/Study"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReviewReadingRequest"
+            example:
+              reviewed: true
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReadingsReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ImportProjectConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReviewReading
+      x-capability: seeOthers
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/forms/{form}/tasks:
     get:
       operationId: listTasks
@@ -31349,6 +31824,90 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/exports/readings.csv:
+    get:
+      operationId: exportReadings
+      tags:
+        - Exports
+      summary: Export the readings of language models
+      description: |-
+        One row for each reading, except while its study is Pending again. There is no `asOf`. See `docs/api/columns.md#readingscsv`.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: idsOnly
+          in: query
+          description: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: "study/id,outcomeBefore,answer,secondLook\r
+
+                8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,Excluded,unsure,kept"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportReadings
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/forms/{form}/exports/results.csv:
     get:
       operationId: exportResultsCsv
@@ -36594,6 +37153,19 @@ components:
           minimum: 1
           maximum: 2147483647
           description: The staged generation.
+      additionalProperties: false
+    AddReadingsRequest:
+      type: object
+      description: Readings to store.
+      required:
+        - readings
+      properties:
+        readings:
+          type: array
+          maxItems: 50
+          items:
+            $ref: "#/components/schemas/ReadingInput"
+          description: The readings.
       additionalProperties: false
     AddStudiesRequest:
       type: object
@@ -45056,6 +45628,11 @@ components:
         - `recheckNotAllowed`: A recheck is chosen when a screening profile is published again, with the policy keepCounted. A revision can only keep or end it.
         - `unknownReason`: The profile does not offer this reason here.
         - `unknownProfileVersion`: The profile has no such published version.
+        - `alreadyRead`: This run has read the study already.
+        - `notDecided`: The study is neither included nor excluded in this stage.
+        - `unknownSentence`: The abstract has no sentence with this number.
+        - `answerOrFailure`: A reading has either an answer or a failure.
+        - `notAnOrigin`: Give only the scheme, host and port, such as https://models.example.org.
         - `noConflict`: The votes on this study do not conflict.
         - `choiceOutdated`: A reviewer's answer changed after this was chosen. Choose again, or confirm the choice.
         - `unresolved`: The candidates differ here. Give an answer or withdraw it.
@@ -45267,6 +45844,11 @@ components:
         - recheckNotAllowed
         - unknownReason
         - unknownProfileVersion
+        - alreadyRead
+        - notDecided
+        - unknownSentence
+        - answerOrFailure
+        - notAnOrigin
         - noConflict
         - choiceOutdated
         - unresolved
@@ -52592,6 +53174,215 @@ components:
           maxLength: 200
           x-max-bytes: 200
           description: The `cursor` of the next page; null on the last.
+    ModelQuestion:
+      type: object
+      description: What a model reads of a study.
+      required:
+        - studyId
+        - title
+        - sentences
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        title:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its title.
+        sentences:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 60000
+            x-max-bytes: 60000
+          description: The sentences of its abstract. Empty if it has none.
+    ModelQuestionPage:
+      type: object
+      description: A page of unread studies.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/ModelQuestion"
+          description: The studies.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 2400
+          x-max-bytes: 2400
+          description: The `cursor` of the next page; null on the last.
+    ModelRunPage:
+      type: object
+      description: A page of runs.
+      required:
+        - items
+        - next
+      properties:
+        items:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/ModelRunView"
+          description: The runs.
+        next:
+          type:
+            - string
+            - "null"
+          maxLength: 2400
+          x-max-bytes: 2400
+          description: The `cursor` of the next page; null on the last.
+    ModelRunReport:
+      type: object
+      description: A run's agreement with the decisions as they were before it.
+      required:
+        - run
+        - outdated
+        - unread
+        - unreadExclusions
+        - inclusions
+        - retained
+        - exclusions
+        - questioned
+        - open
+        - reversed
+        - tokens
+        - expectedLeast
+        - expectedMost
+        - failures
+        - differences
+      properties:
+        run:
+          $ref: "#/components/schemas/ModelRunView"
+          description: The run.
+        outdated:
+          type: boolean
+          description: The criteria have changed, so it cannot be continued.
+        unread:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Decided studies without a reading.
+        unreadExclusions:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Those that are Excluded.
+        inclusions:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Included studies with an answer.
+        retained:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Those that the model would keep.
+        exclusions:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Excluded studies with an answer.
+        questioned:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Those that the model would keep.
+        open:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Questioned exclusions that nobody has looked at again.
+        reversed:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Questioned exclusions that are now Included.
+        tokens:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The tokens that were reported.
+        expectedLeast:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The lower 95% limit of how many unread exclusions it would question.
+        expectedMost:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The upper limit.
+        failures:
+          type: array
+          maxItems: 16
+          items:
+            $ref: "#/components/schemas/ReadingFailureCount"
+          description: The readings without an answer.
+        differences:
+          type: array
+          maxItems: 400
+          items:
+            $ref: "#/components/schemas/QuestionedExclusion"
+          description: The first 200 open questioned exclusions and the first 200 others, in the order of the questions.
+    ModelRunView:
+      type: object
+      description: One model with one prompt.
+      required:
+        - id
+        - stageId
+        - profileVersion
+        - model
+        - origin
+        - prompt
+        - startedBy
+        - startedAt
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The run.
+        stageId:
+          type: string
+          format: uuid
+          description: The stage.
+        profileVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version of the criteria.
+        model:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: The model's name as requested.
+        origin:
+          type: string
+          maxLength: 300
+          x-max-bytes: 300
+          description: The endpoint's origin.
+        prompt:
+          type: string
+          maxLength: 60000
+          x-max-bytes: 60000
+          description: The prompt.
+        startedBy:
+          type: string
+          format: uuid
+          description: Who started it.
+        startedAt:
+          type: string
+          format: date-time
+          description: When it started.
     ModeratorQuestion:
       type: object
       description: A question that can be a moderator, or form subgroups.
@@ -57285,6 +58076,42 @@ components:
         - singleGroup
         - scoping
         - null
+    QuestionedExclusion:
+      type: object
+      description: An excluded study that the model would keep.
+      required:
+        - studyId
+        - title
+        - answer
+        - state
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        title:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its title.
+        answer:
+          $ref: "#/components/schemas/ReadingAnswer"
+          description: The model's answer.
+        reason:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The model's reason. It is untrusted text.
+        sentence:
+          type: string
+          maxLength: 60000
+          x-max-bytes: 60000
+          description: The sentence of the abstract that the model named.
+        state:
+          $ref: "#/components/schemas/SecondLook"
+          description: What became of it.
     Quote:
       type: object
       description: A passage of a full text. It is kept when its file is deleted.
@@ -57622,6 +58449,104 @@ components:
         - egger
         - peters
         - null
+    ReadingAnswer:
+      type: string
+      description: A model's answer. Both `include` and `unsure` would keep the study.
+      enum:
+        - include
+        - unsure
+        - exclude
+    ReadingAnswerOrNull:
+      type:
+        - string
+        - "null"
+      description: A model's answer. Both `include` and `unsure` would keep the study.
+      enum:
+        - include
+        - unsure
+        - exclude
+        - null
+    ReadingFailure:
+      type: string
+      description: Why a study has no answer. `tooLong` means that the prompt or the reply was cut off.
+      enum:
+        - noAbstract
+        - tooLong
+        - refused
+        - invalid
+    ReadingFailureCount:
+      type: object
+      description: The readings that failed in one way.
+      required:
+        - failure
+        - count
+      properties:
+        failure:
+          $ref: "#/components/schemas/ReadingFailure"
+          description: The way.
+        count:
+          type: integer
+          format: int64
+          minimum: 1
+          description: How many.
+    ReadingFailureOrNull:
+      type:
+        - string
+        - "null"
+      description: Why a study has no answer. `tooLong` means that the prompt or the reply was cut off.
+      enum:
+        - noAbstract
+        - tooLong
+        - refused
+        - invalid
+        - null
+    ReadingInput:
+      type: object
+      description: An answer or a failure.
+      required:
+        - studyId
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        model:
+          type:
+            - string
+            - "null"
+          maxLength: 200
+          x-max-bytes: 200
+          description: The model's name as the endpoint returned it.
+        answer:
+          $ref: "#/components/schemas/ReadingAnswerOrNull"
+          description: The answer.
+        reason:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The model's reason.
+        sentence:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 0
+          maximum: 2147483647
+          description: The number of the sentence that it rests on, from 1. 0 means none.
+        failure:
+          $ref: "#/components/schemas/ReadingFailureOrNull"
+          description: Why there is no answer.
+        tokens:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 0
+          maximum: 2147483647
+          description: The tokens of the request and the reply.
+      additionalProperties: false
     ReadingSource:
       type: string
       description: "`given`: a person answered. `assumed`: a doubt that nobody answered before the import. `read`: the file
@@ -57630,6 +58555,21 @@ components:
         - given
         - assumed
         - read
+    ReadingsReceipt:
+      type: object
+      description: The readings were stored.
+      required:
+        - commandId
+        - stamp
+      properties:
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key` the command took effect under.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: A hybrid logical clock value, as a decimal string.
     ReasonRequest:
       type: object
       description: Why it is done.
@@ -59899,6 +60839,23 @@ components:
           description: The regression test for odds and risk ratios, in analyses that name none. By default, stored analyses keep
             Egger's, and proposals name Peters'.
       additionalProperties: false
+    ReviewReadingRequest:
+      type: object
+      description: Whether a person has looked at the study again.
+      required:
+        - reviewed
+      properties:
+        reviewed:
+          type: boolean
+          description: False takes that back.
+        note:
+          type:
+            - string
+            - "null"
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The person's note.
+      additionalProperties: false
     ReviewSubjects:
       type: string
       description: Who or what was studied.
@@ -60827,6 +61784,14 @@ components:
           items:
             $ref: "#/components/schemas/SearchedSource"
           description: In the order of their first searches.
+    SecondLook:
+      type: string
+      description: What became of a questioned exclusion. With `conflict`, a changed vote awaits an adjudication.
+      enum:
+        - open
+        - kept
+        - reversed
+        - conflict
     ServerView:
       type: object
       description: The server's disk and backups.
@@ -62533,6 +63498,36 @@ components:
         - pinnedOlderCounted
         - pinnedOlderNotCounted
         - notApplicable
+    StartModelRunRequest:
+      type: object
+      description: The model and its instructions.
+      required:
+        - profileVersion
+        - model
+        - origin
+        - prompt
+      properties:
+        profileVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The published version of the stage's criteria.
+        model:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: The model's name.
+        origin:
+          type: string
+          maxLength: 300
+          x-max-bytes: 300
+          description: The endpoint's scheme, host and port.
+        prompt:
+          type: string
+          maxLength: 60000
+          x-max-bytes: 60000
+          description: All that the model gets besides the study.
+      additionalProperties: false
     StartUpdateRequest:
       type: object
       description: An update to start.
@@ -66258,6 +67253,14 @@ components:
       description: "Only rows with this result. Default: refused, matched, stayed and empty rows."
       schema:
         $ref: "#/components/schemas/RowResult"
+    Run:
+      name: run
+      in: path
+      required: true
+      description: The id of a model's run.
+      schema:
+        type: string
+        format: uuid
     Session:
       name: session
       in: path
@@ -66432,6 +67435,41 @@ components:
                 OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
                 Refused: "#/components/schemas/Refused"
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+    AddReadingsConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     AddStudiesConflict:
       description: |-
         - `RetryableConflict`: Busy.
@@ -67960,6 +68998,29 @@ components:
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                 StageCompleted: "#/components/schemas/StageCompleted"
                 LockNotHeld: "#/components/schemas/LockNotHeld"
+    ListModelQuestionsConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Refused`: Not allowed.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Refused"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Refused: "#/components/schemas/Refused"
     ListProjectsConflict:
       description: |-
         - `RetryableConflict`: Busy.
@@ -69432,6 +70493,44 @@ components:
                 Refused: "#/components/schemas/Refused"
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+    StartModelRunConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     StartTaskConflict:
       description: |-
         - `RetryableConflict`: Busy.

@@ -16,7 +16,7 @@ FULL_STAGES    = check-unit check-client check-console-full check-caddy check-me
 RELEASE_STAGES = lint-cppcheck lint-clang-analyzer lint-analyzer check-mutations check-older-releases check-sim-chain-upgrade \
                  check-sim-more check-sim-workflow-more check-sim-chain-more check-mongodb-7 check-mongodb-bench \
                  check-replay-mongodb check-load-scripts check-console-firefox check-deploy check-package check-container check-nswag \
-                 check-sim@asan check-mongodb-store@asan \
+                 check-llama check-sim@asan check-mongodb-store@asan \
                  programs@release pure-check@release check-unit@release check-background@release
 
 # These start first, longest first, so that no core waits at the end.

@@ -79,6 +79,15 @@ console-types: client $(NPM_PACKAGES)
 	@$(if-web-changed) node_modules/.bin/tsc -p web/guide
 	@$(if-web-changed) node_modules/.bin/tsc -p tools/reference
 
+LLAMA_TOOLS = $(BUILD)/llama
+
+.PHONY: check-llama
+
+$(LLAMA_TOOLS)/made: tools/fetch-conda-program
+	@tools/fetch-conda-program llama-server 'llama.cpp=*=cpu*' $(abspath $(@D))
+	@touch $@
+
+# check-llama: the pilot of a second reading against llama.cpp's server, with a model of random weights
 # check-example: the example review in Chromium
 # check-console: a whole review in Chromium; SCREENSHOTS=DIRECTORY saves every page at two widths
 # check-console-full: the longer browser stories
@@ -93,7 +102,11 @@ check-console-firefox: CONSOLE_CHECK = $(BUILD)/console-firefox
 check-console-firefox: export CONSOLE_BROWSER = firefox
 check-console-full: CONSOLE_TESTS = $(wildcard tests/console/full/*.test.ts)
 check-console-full: CONSOLE_CHECK = $(BUILD)/console-full
-check-example check-console check-console-full check-console-firefox check-caddy: console $(PROGRAMS) $(NPM_PACKAGES)
+check-llama: CONSOLE_TESTS = $(wildcard tests/console/llama/*.test.ts)
+check-llama: CONSOLE_CHECK = $(BUILD)/console-llama
+check-llama: export LLAMA_SERVER = $(abspath $(LLAMA_TOOLS))/llama-server
+check-llama: $(LLAMA_TOOLS)/made
+check-example check-console check-console-full check-console-firefox check-caddy check-llama: console $(PROGRAMS) $(NPM_PACKAGES)
 	@rm -rf $(CONSOLE_CHECK)/tests
 	@$(ESBUILD) --platform=node --packages=external --splitting --sourcemap '--entry-names=[name]' --outdir=$(CONSOLE_CHECK)/tests $(CONSOLE_TESTS)
 	@$(RUN_NODE) $(CONSOLE_CHECK)/tests

@@ -232,6 +232,8 @@ void evd_edge_record_metrics(struct evd_edge_request *request) {
     evd_figures_request(figures, request->command, request->outcome, duration_us);
     if (call->command != NULL)
         evd_figures_retries(figures, request->command, call->attempts_charged, call->attempts_free);
+    if (call->command != NULL && request->outcome == EVD_OK && !call->replayed)
+        evd_figures_readings(figures, call->effects.answered_readings, call->effects.failed_readings);
 }
 
 void evd_edge_out_of_memory(struct evd_edge_request *request, struct evd_http_response *ret_response) {

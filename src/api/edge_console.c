@@ -123,12 +123,14 @@ static int origin_length(const char *url) {
 }
 
 static char *make_policy(const struct evd_config *config, const char *issuer) {
+    const struct evd_text models = evd_config_text(config, EVD_CONFIG_MODEL_ORIGINS);
     char *policy = NULL;
     if (asprintf(&policy,
                  "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; base-uri 'none'; "
                  "form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; "
-                 "connect-src 'self' %.*s %s",
-                 origin_length(issuer), issuer, evd_config_text(config, EVD_CONFIG_CONSOLE_ORIGINS).bytes) < 0)
+                 "connect-src 'self' %.*s %s%s%s",
+                 origin_length(issuer), issuer, evd_config_text(config, EVD_CONFIG_CONSOLE_ORIGINS).bytes,
+                 models.size_bytes > 0 ? " " : "", models.bytes) < 0)
         return NULL;
     for (char *comma = strchr(policy, ','); comma != NULL; comma = strchr(comma, ','))
         *comma = ' ';
@@ -136,13 +138,15 @@ static char *make_policy(const struct evd_config *config, const char *issuer) {
 }
 
 static struct evd_console_file make_settings(const struct evd_config *config, const char *issuer) {
-    json_t *settings = json_pack("{sssssssssbsbsb}", "issuer", issuer, "clientId",
+    const struct evd_text models = evd_config_text(config, EVD_CONFIG_MODEL_ORIGINS);
+    json_t *settings = json_pack("{sssssssssbsbsbss*}", "issuer", issuer, "clientId",
                                  evd_config_text(config, EVD_CONFIG_CONSOLE_CLIENT_ID).bytes, "scope",
                                  evd_config_text(config, EVD_CONFIG_CONSOLE_SCOPE).bytes, "parameters",
                                  evd_config_text(config, EVD_CONFIG_CONSOLE_AUTH_PARAMETERS).bytes, "links",
                                  evd_config_text(config, EVD_CONFIG_SIGN_IN_URL).size_bytes > 0, "mail",
                                  evd_config_text(config, EVD_CONFIG_SMTP_SERVER).size_bytes > 0, "passwords",
-                                 evd_text_equal(evd_config_text(config, EVD_CONFIG_PASSWORDS), EVD_TEXT("on")));
+                                 evd_text_equal(evd_config_text(config, EVD_CONFIG_PASSWORDS), EVD_TEXT("on")),
+                                 "modelOrigins", models.size_bytes > 0 ? models.bytes : NULL);
     struct evd_console_file content = {.size_bytes = json_dumpb(settings, NULL, 0, JSON_COMPACT)};
     if (content.size_bytes > 0) content.bytes = malloc(content.size_bytes);
     if (content.bytes != NULL) (void)json_dumpb(settings, content.bytes, content.size_bytes, JSON_COMPACT);

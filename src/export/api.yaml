@@ -55,6 +55,12 @@ operations:
       One row for each imported record, with its source and the study that has it now. `counted` says whether the PRISMA flow
       counts it. There is no `asOf`, because undoing an import deletes records. See `docs/api/columns.md#study-sourcescsv`.
     response: "study/id,status,source,sourceType,counted\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,active,Embase,database,true\r\n"
+  ExportReadings:
+    tag: Exports
+    summary: Export the readings of language models
+    description: |
+      One row for each reading, except while its study is Pending again. There is no `asOf`. See `docs/api/columns.md#readingscsv`.
+    response: "study/id,outcomeBefore,answer,secondLook\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,Excluded,unsure,kept\r\n"
   ExportDecisions:
     tag: Exports
     summary: Export screening decisions

@@ -22,6 +22,7 @@ EXPORT(references_ris, "ExportReferencesRis", "exports/references.ris", referenc
        .content_type = EVD_EXPORT_RIS_TYPE, .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
 EXPORT(studies, "ExportStudies", "exports/studies.csv", studies, CSV(STUDIES));
 EXPORT(study_sources, "ExportStudySources", "exports/study-sources.csv", study_sources, CSV(&evd_parameter_ids_only));
+EXPORT(readings, "ExportReadings", "exports/readings.csv", readings, CSV(&evd_parameter_ids_only));
 EXPORT(decisions, "ExportDecisions", "exports/decisions.csv", decisions,
        CSV(STUDIES, &evd_parameter_names, &evd_parameter_unsure, &evd_parameter_readable, &evd_parameter_exposure));
 EXPORT(exclusion_quotes, "ExportExclusionQuotes", "exports/exclusion-quotes.csv", exclusion_quotes,

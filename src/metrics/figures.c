@@ -106,7 +106,7 @@ struct evd_figures {
     const char **command_names; /* the table's, then "edge" */
     const char *outcome_names[EVD_OUTCOME_COUNT];
     struct evd_metrics *metrics;
-    struct evd_counter *requests, *retries, *drifts, *mails, *unready;
+    struct evd_counter *requests, *retries, *drifts, *mails, *unready, *model_readings;
     struct evd_histogram *durations;
     struct evd_counter *rejected_tokens, *key_failures;
     struct evd_store_metrics store_metrics;
@@ -358,6 +358,11 @@ static void declare_requests(struct evd_figures *figures) {
     figures->durations = evd_metrics_histogram(figures->metrics, &durations);
     figures->retries = evd_metrics_counter(figures->metrics, &retries);
     figures->drifts = evd_metrics_counter(figures->metrics, &drifts);
+    static const char *const reading_results[] = {"answered", "failed"};
+    static const struct evd_metric_family model_readings = {.name = "evidenced_model_readings_total",
+                                                            .help = "Readings of language models that were stored.",
+                                                            .labels = {{"result", reading_results, 2}}};
+    figures->model_readings = evd_metrics_counter(figures->metrics, &model_readings);
     static const char *const results[EVD_MAIL_RESULT_COUNT] = {"sent", "failed", "abandoned"};
     static const struct evd_metric_family mails = {.name = "evidenced_mail_attempts_total",
                                                    .help = "Attempts to mail a notice.",
@@ -431,6 +436,11 @@ void evd_figures_request(struct evd_figures *figures, size_t command, enum evd_o
 void evd_figures_retries(struct evd_figures *figures, size_t command, unsigned charged, unsigned free) {
     if (charged > 0) evd_counter_add(figures->retries, command, RETRY_CHARGED, charged);
     if (free > 0) evd_counter_add(figures->retries, command, RETRY_FREE, free);
+}
+
+void evd_figures_readings(struct evd_figures *figures, unsigned answered, unsigned failed) {
+    if (answered > 0) evd_counter_add(figures->model_readings, 0, 0, answered);
+    if (failed > 0) evd_counter_add(figures->model_readings, 1, 0, failed);
 }
 
 void evd_figures_drift(struct evd_figures *figures) {

@@ -18,7 +18,8 @@ static const struct evd_verify_part *const parts[] = {
     &evd_verify_operations, &evd_verify_open_operations, &evd_verify_inbox,         &evd_verify_intents,
     &evd_verify_accounts,   &evd_verify_files,           &evd_verify_file_contents, &evd_verify_rankings,
     &evd_verify_tags,       &evd_verify_protocol,        &evd_verify_retractions,   &evd_verify_origins,
-    &evd_verify_timers,     &evd_verify_syntheses,       &evd_verify_messages};
+    &evd_verify_timers,     &evd_verify_syntheses,       &evd_verify_messages,      &evd_verify_model_runs,
+    &evd_verify_readings};
 
 enum { PARTS = EVD_COUNT_OF(parts) };
 

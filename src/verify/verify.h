@@ -62,7 +62,7 @@ extern const struct evd_verify_part evd_verify_inbox, evd_verify_intents, evd_ve
 
 extern const struct evd_verify_part evd_verify_files, evd_verify_file_contents;
 extern const struct evd_verify_part evd_verify_protocol, evd_verify_retractions, evd_verify_origins;
-extern const struct evd_verify_part evd_verify_tags, evd_verify_messages;
+extern const struct evd_verify_part evd_verify_tags, evd_verify_messages, evd_verify_model_runs, evd_verify_readings;
 
 /* The page of a part; in the attempt's state. */
 struct evd_verify_page {

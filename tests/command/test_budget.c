@@ -696,7 +696,7 @@ static void pin_exports(void) {
                      "get membership 1\nget analysisHead 1\nget protocolHead 1\nget gradeHead 1\nget synthesisHead "
                      "1\nget retractionCursor "
                      "1\nscan study 1\nscan "
-                     "deletedDefinition 0\nscan form 2\n"
+                     "deletedDefinition 0\nscan modelRun 0\nscan form 2\n"
                      "scan profile 0\nscan stage 2\nscan studyMessage 1\n");
     pin_view(&evd_command_get_change_feed, session_ids(&house), house.admin,
              FEED_HEADS "get service 1\n" FEED_SCANS "get service 1\nswap service 1\n" FEED_HEADS
@@ -780,8 +780,9 @@ static void pin_deletions(void) {
                              "\"kind\":\"text\"}]}"),
                       "id");
     pin_view(&evd_command_delete_stage, stage, house.admin,
-             DELETION_READS "get ownership 1\nscan study 0\nscan poolEvent 0\nscan changeRequest 0\n" DELETION_BEGINS
-                            "replace stage 1\n");
+             DELETION_READS
+             "get ownership 1\nscan study 0\nscan poolEvent 0\nscan changeRequest 0\nscan modelRun 0\n" DELETION_BEGINS
+             "replace stage 1\n");
     pin_view(&evd_command_delete_profile, profile, house.admin, DELETION_READS DELETION_BEGINS "replace profile 1\n");
     pin_view(&evd_command_delete_form, form, house.admin, DELETION_READS DELETION_BEGINS "replace form 1\n");
     operations_finish(&house);

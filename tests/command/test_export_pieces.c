@@ -299,7 +299,7 @@ static void expect_calls(const char *answers, const char *expected) {
     evd_store_observe(house.store, NULL, NULL);
     static const char cut[] = "get membership 1\nget analysisHead 1\nget account 1\nget protocolHead 1\nget gradeHead "
                               "1\nget synthesisHead 1\nget retractionCursor 1\n"
-                              "scan study 1\nscan deletedDefinition 0\n"
+                              "scan study 1\nscan deletedDefinition 0\nscan modelRun 0\n"
                               "scan form 2\nscan profile 0\nscan stage 3\nscan studyMessage 0\n"
                               "get service 1\nswap service 1\n";
     ck_assert_msg(strncmp(seen.calls, cut, strlen(cut)) == 0, "%s", seen.calls);

@@ -333,7 +333,7 @@ START_TEST(every_command_that_writes_a_study_has_its_lane_and_drafts_and_views_h
         bool beside = table[i]->scope == EVD_WRITES_DRAFTS || table[i]->scope == EVD_WRITES_EXPOSURES;
         beside |= table[i]->scope == EVD_WRITES_LOCKS; /* a waiter must not block the study's lane */
         beside |= table[i]->scope == EVD_WRITES_FILES; /* nor must an upload */
-        beside |= table[i]->scope == EVD_WRITES_TAGS;
+        beside |= table[i]->scope == EVD_WRITES_TAGS || table[i]->scope == EVD_WRITES_READINGS;
         beside |= table[i] == &evd_command_put_reconciliation_draft;
         bool writes = table[i]->commit != EVD_COMMIT_READ && !beside; /* something of the study's own */
         bool on_study = writes && strstr(table[i]->path, "{study}") != NULL;

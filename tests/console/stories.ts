@@ -9,10 +9,12 @@ import { faults, launch, newProfile, skip } from './browser.js';
 export let daemon: Daemon;
 let browser: Browser;
 
-/** Call this once, before the file's own hooks and stories. */
-export function setUpStories(): void {
+/** Call this once, before the file's own hooks and stories. `options` gives further options of the daemon. */
+export function setUpStories(options = async (): Promise<Record<string, string>> => ({})): void {
   before(async () => {
-    if (!skip) [daemon, browser] = await Promise.all([Daemon.start({ 'console-directory': 'web/dist' }), launch()]);
+    if (skip) return;
+    const flags = { 'console-directory': 'web/dist', ...(await options()) };
+    [daemon, browser] = await Promise.all([Daemon.start(flags), launch()]);
   });
   after(() => Promise.all([browser?.close(), daemon?.done()]));
   afterEach(() => assert.deepEqual(faults.splice(0), []));

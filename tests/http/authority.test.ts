@@ -111,6 +111,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getProtocol']],
   [['admin'], ['setProtocol', 'describeSearch', 'explainAmendment']],
   [['admin'], ['setHighlights']],
+  [['admin', 'reconciler'], ['startModelRun', 'listModelRuns', 'getModelRun', 'listModelQuestions', 'addReadings', 'reviewReading', 'exportReadings']],
   [['admin'], ['acceptFinding', 'reopenFinding', 'reportMissingFiles', 'dismissMissingFiles']],
   [['admin', 'reconciler'], ['getChecks', 'getRetractions', 'exportCodebookXlsx', 'exportEffectsXlsx', 'exportLeftOutXlsx', 'exportBiasTableXlsx']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getFormChanges', 'validateAnswers', 'requestChange', 'listChangeRequests', 'getChangeRequest', 'rejectChange']],

@@ -19,6 +19,7 @@ import { questions, type Review } from './support/review.js';
 import { differences, walk, type Walk } from './support/route_walk.js';
 import { body, type Screening } from './support/screening.js';
 import { offeredTo, offerSecondVotesFirst } from './support/second_votes.js';
+import { readAll, startRun } from './support/second_reading.js';
 
 const TITLES = ['Aspirin', 'Heparin', 'Warfarin', 'Clopidogrel', 'Apixaban'].map((drug) => `${drug} (NCT01234567)`);
 const COUNTRY: Schemas['QuestionInput'] = { id: 'country', label: 'Country', kind: 'text' };
@@ -139,6 +140,14 @@ async function twin(daemon: Daemon, seed: number, isFirst: boolean) {
 
   const steps = [voteAlone, voteAlone, voteAlone, settle, extractAlone, finish, finish, askForAdditions, add, correct];
   for (let step = 0; step < STEPS; step++) await pick(steps)(pick(review.studies));
+  const runs = [await startRun(screening), await startRun(combined)];
+  // A withdrawn vote makes its study Pending again. The outcome that the model's reading recorded then differs between the twins.
+  const { rows } = await body(admin.post(`${path}/studies/batch`, { studies: [{ title: 'Read again' }] }));
+  const [reopened, verdict] = [rows[0].studyId, hidden() ? 'include' : 'exclude'];
+  await body(screening.decide(ben, reopened, verdict));
+  const { decisionId } = await body(screening.decide(cy, reopened, verdict));
+  for (const run of runs) await readAll(review, run, () => ({ answer: 'unsure' }));
+  await body(screening.withdraw(cy, reopened, decisionId));
   await body(admin.post(`${path}/members`, { investigatorId: ben.id, roles: [] }));
   if (seed % 2 === 0) await operate(review, `members/${ben.id}/release`, {});
 
@@ -160,6 +169,7 @@ async function twin(daemon: Daemon, seed: number, isFirst: boolean) {
     project: review.project,
     stage: [screening, combined][at]!.stage,
     profile: [screening, combined][at]!.profile,
+    run: runs[at]!,
     form: [review.form, combinedForm][at]!,
     study,
     session: saved.sessionId ?? newKey(),

@@ -31,6 +31,10 @@ char *screening_body(const struct evd_command *command) {
     if (command == &evd_command_duplicate_unit) return json_of(DUPLICATE, SOME_ID, SOME_ID);
     if (command == &evd_command_release_claim) return json_of("{'reviewerId':" SOME_ID "}");
     if (command == &evd_command_set_highlights) return json_of("{'baseVersion':0}");
+    if (command == &evd_command_start_model_run)
+        return json_of("{'profileVersion':1,'model':'m','origin':'https://models.test','prompt':'Screen.'}");
+    if (command == &evd_command_add_readings) return json_of("{'readings':[]}");
+    if (command == &evd_command_review_reading) return json_of("{'reviewed':true}");
     if (command == &evd_command_accept_finding) return json_of("{'findingId':" SOME_ID ",'reason':'Intended'}");
     if (command == &evd_command_reopen_finding) return json_of("{'findingId':" SOME_ID "}");
     return command->scope == EVD_WRITES_CLAIMS ? strdup("{}") : NULL;
@@ -215,6 +219,33 @@ static void store_ranking(const struct run *run, evd_uuid best) {
     evd_arena_done(&arena);
 }
 
+static void run_model(struct house *house, void (*budgeted)(const struct evd_command *)) {
+    struct run *run = &(struct run){.house = house, .budgeted = budgeted, .key = 62000};
+    run->ids.project = imports_id(step(run, &evd_command_create_project, 0, 0, json_of("{'name':'M'}")), "id");
+    step(run, &evd_command_set_member, 0, 0,
+         json_of("{'investigatorId':%s,'roles':['reviewer']}", quote(person(1)).text));
+    step(run, &evd_command_add_studies, 0, 0, json_of("{'studies':[{'title':'A','abstract':'One. Two.'}]}"));
+    const evd_uuid study = run->ids.study =
+        imports_id(&(struct reply){.body = json_array_get(json_object_get(run->last.body, "rows"), 0)}, "studyId");
+    step(run, &evd_command_create_profile, 0, 0, json_of("{'name':'P','definition':{'agreement':{'mode':'single'}}}"));
+    run->ids.profile = imports_id(&run->last, "id");
+    step(run, &evd_command_publish_profile, 0, 0, json_of("{'baseVersion':1}"));
+    step(run, &evd_command_create_stage, 0, 0, json_of("{'name':'S','profileId':%s}", quote(run->ids.profile).text));
+    run->ids.stage = imports_id(&run->last, "id");
+    step(run, &evd_command_decide, 1, 0, json_of("{'profileVersion':1,'decision':'exclude'}"));
+    run->ids.study = evd_uuid_nil();
+    step(run, &evd_command_start_model_run, 0, 9, screening_body(&evd_command_start_model_run));
+    run->ids.run = imports_id(&run->last, "id");
+    step(run, &evd_command_list_model_runs, 0, 3, NULL);
+    step(run, &evd_command_list_model_questions, 0, 9, NULL);
+    step(run, &evd_command_add_readings, 0, 11,
+         json_of("{'readings':[{'studyId':%s,'answer':'unsure'}]}", quote(study).text));
+    run->ids.study = study;
+    step(run, &evd_command_review_reading, 0, 11, screening_body(&evd_command_review_reading));
+    step(run, &evd_command_get_model_run, 0, 16, NULL);
+    reply_done(&run->last);
+}
+
 static void run_ranking(struct house *house, void (*budgeted)(const struct evd_command *)) {
     struct run run = {.house = house, .budgeted = budgeted, .key = 61000};
     evd_uuid outer = house->project;
@@ -257,6 +288,7 @@ static void run_ranking(struct house *house, void (*budgeted)(const struct evd_c
 struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const struct evd_command *)) {
     struct run run = {.house = house, .budgeted = budgeted, .key = 70000};
     run_ranking(house, budgeted);
+    run_model(house, budgeted);
     set_up(&run);
     step(&run, &evd_command_open_batch, 0, 14, json_of("{'planVersion':0,'count':1}"));
     run.ids.study = imports_id(step(&run, &evd_command_next_study, 1, 17, json_of("{}")), "study");

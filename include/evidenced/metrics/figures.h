@@ -61,6 +61,9 @@ void evd_figures_retries(struct evd_figures *figures, size_t command, unsigned c
 /** Count a stamp that was refused because of this host's clock. */
 void evd_figures_drift(struct evd_figures *figures);
 
+/** Count a model's readings that were stored. */
+void evd_figures_readings(struct evd_figures *figures, unsigned answered, unsigned failed);
+
 /** refusal: an enum evd_token_refusal. */
 void evd_figures_token_rejected(struct evd_figures *figures, size_t refusal);
 void evd_figures_key_refresh_failed(struct evd_figures *figures);

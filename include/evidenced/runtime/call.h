@@ -25,7 +25,7 @@ struct evd_writes;
 /* clang-format off */
 #define EVD_PATH_IDS(X) \
     X(project) X(study) X(form) X(stage) X(version) X(investigator) X(session) X(copy) X(operation) X(profile) X(change) \
-    X(concern) X(invitation) X(pair) X(file) X(token) X(analysis) X(table) X(synthesis)
+    X(concern) X(invitation) X(pair) X(file) X(token) X(analysis) X(table) X(synthesis) X(run)
 /* clang-format on */
 
 struct evd_ids {
@@ -127,8 +127,9 @@ struct evd_temporary_space {
 struct evd_call_effects {
     struct evd_uuid_map *written;
     struct evd_progress_batch *progress;
-    bool is_audited;                      /* although the command is not an administrative one */
-    void (*flush)(struct evd_call *call); /* called after derive; may be NULL */
+    bool is_audited;                             /* although the command is not an administrative one */
+    void (*flush)(struct evd_call *call);        /* called after derive; may be NULL */
+    unsigned answered_readings, failed_readings; /* of a model, for the metrics */
 };
 
 /* Built-in sign-in, for a command that `uses_sign_in`. */

@@ -54,6 +54,7 @@ enum evd_write_scope {
     EVD_WRITES_DEFINITIONS, /* what administrators set up, such as projects, forms, stages and members */
     EVD_WRITES_LOCKS,       /* the home map, or a Study's lock token */
     EVD_WRITES_TAGS,        /* a study's tags or messages, and tag names; never a Study */
+    EVD_WRITES_READINGS,    /* a model's runs and readings; never a Study */
     EVD_WRITES_INSTANCES    /* only the fleet's own records; it needs no write lease */
 };
 

@@ -41,6 +41,8 @@ static struct evd_outcome use_of_stage(struct evd_call *call, const struct evd_w
     if (has_entry(call, EVD_INDEX_pool_events, stage->base.id))
         return in_use("Studies were opened, granted or released in this stage, and its pool ledger is permanent.");
     if (has_entry(call, EVD_INDEX_change_requests, stage->base.id)) return in_use("This stage has change requests.");
+    if (has_entry(call, EVD_INDEX_model_runs, stage->base.id))
+        return in_use("A language model was run in this stage, and the manuscript must report that.");
     return evd_chain_refuse_gap(call, workflow, stage->base.id, NULL);
 }
 

@@ -78,15 +78,21 @@ static void cover_messages(struct evd_call *call, struct last_change *last) {
     }
 }
 
+static bool cover_newest(struct evd_call *call, struct last_change *last, enum evd_index_number by_stamp) {
+    const struct evd_record *const *records;
+    size_t count;
+    evd_reader_scan(call, &(struct evd_scan){.index = by_stamp, .descending = true, .limit = 1}, &records, &count);
+    if (count > 0) cover(last, records[0]);
+    return count > 0;
+}
+
 /*
  * A current export must hold all acknowledged work, even if a faster clock stamped it. Work on a study writes the
- * Study, so the cut is the last change to any study, definition or counted message, and an unchanged project keeps its
- * cut.
+ * Study, so the cut is the last change to any study, definition, reading or counted message, and an unchanged project
+ * keeps its cut.
  */
 void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
     static const enum evd_index_number heads[] = {EVD_INDEX_forms, EVD_INDEX_profiles, EVD_INDEX_stages};
-    static const struct evd_scan newest[] = {{.index = EVD_INDEX_changed_studies, .descending = true, .limit = 1},
-                                             {.index = EVD_INDEX_deleted_definitions, .descending = true, .limit = 1}};
     struct last_change *last = EVD_CALL_STATE(call, last_change);
     const struct evd_record *const *records;
     if (requested(call) != 0) return;
@@ -106,10 +112,10 @@ void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
     if (grade != NULL) cover(last, &grade->base);
     if (syntheses != NULL) cover(last, &syntheses->base);
     if (analyses != NULL) cover(last, &analyses->base);
-    for (size_t i = 0, count; i < EVD_COUNT_OF(newest); i++) {
-        evd_reader_scan(call, &newest[i], &records, &count);
-        if (count > 0) cover(last, records[0]);
-    }
+    (void)cover_newest(call, last, EVD_INDEX_changed_studies);
+    (void)cover_newest(call, last, EVD_INDEX_deleted_definitions);
+    if (cover_newest(call, last, EVD_INDEX_changed_model_runs))
+        (void)cover_newest(call, last, EVD_INDEX_changed_readings);
     for (size_t i = 0; i < EVD_COUNT_OF(heads) - !search->covers_stages; i++)
         for (size_t left = evd_export_scan_all(call, heads[i], &records); left > 0; left--)
             cover(last, records[left - 1]);

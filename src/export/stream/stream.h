@@ -93,7 +93,7 @@ extern const struct evd_export_source evd_source_answers, evd_source_answers_lon
 
 extern const struct evd_export_source evd_source_import_sources, evd_source_external_steps, evd_source_retrieval,
     evd_source_links, evd_source_study_sources, evd_source_adjudications, evd_source_quotes,
-    evd_source_exclusion_quotes;
+    evd_source_exclusion_quotes, evd_source_readings;
 
 extern const struct evd_export_source evd_source_criteria, evd_source_stages, evd_source_stopping,
     evd_source_shared_tags, evd_source_frozen_reports, evd_source_removed_references;

@@ -112,7 +112,7 @@ export class Review {
 
   /** The path with ids in it: these, else the review's own. */
   filled(path: string, others: Ids = {}): string {
-    const own: Ids = { analysis: newKey(), table: newKey(), synthesis: newKey(), change: newKey(), concern: newKey(), pair: newKey(), file: newKey(), invitation: newKey(), token: newKey(), project: this.project, study: this.studies[0]!, form: this.form, stage: this.stage, investigator: this.admin.id };
+    const own: Ids = { analysis: newKey(), table: newKey(), synthesis: newKey(), run: newKey(), change: newKey(), concern: newKey(), pair: newKey(), file: newKey(), invitation: newKey(), token: newKey(), project: this.project, study: this.studies[0]!, form: this.form, stage: this.stage, investigator: this.admin.id };
     const formVersion: Ids = path.includes('/forms/{form}/versions/') ? { version: this.formVersion } : {};
     return path.replace('{profile}/versions/{version}', '{profile}/versions/{profileVersion}').replace(/\{(\w+)\}/g, (_, name: string) => {
       const id = { ...own, ...others, ...formVersion }[name];

@@ -13,6 +13,7 @@ type Settings = {
   links: boolean;
   mail: boolean;
   passwords: boolean;
+  modelOrigins?: string;
 };
 
 const TOKEN_KEY = 'token';
@@ -33,6 +34,7 @@ let renewal: Promise<User | null> | null = null;
 export const hasProvider = (): boolean => provider !== null;
 export const hasLinks = (): boolean => settings?.links ?? false;
 export const hasMail = (): boolean => settings?.mail ?? false;
+export const modelOrigins = (): string[] => settings?.modelOrigins?.split(',').map((origin) => origin.trim()) ?? [];
 export const hasPasswords = (): boolean => hasLinks() && (settings?.passwords ?? false);
 export const isSignedInByLink = (): boolean => links.sessionId !== null;
 

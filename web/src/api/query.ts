@@ -88,6 +88,8 @@ export const refreshReads = (project?: string) => refresh(([owner]) => !project 
 
 /** The key of the overview behind the menu's badges. */
 export const LATEST_OVERVIEW = 'latest overview';
+/** The key of a model's open differences. Only the pages of its run count them. */
+export const OPEN_DIFFERENCES = 'open differences';
 
 const PROGRESS = '/stages/{stage}/progress';
 const AFTER_VOTE: unknown[] = [PROGRESS, LATEST_OVERVIEW, '/stages/{stage}/votes'];

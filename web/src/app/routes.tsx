@@ -1,4 +1,5 @@
 // A project's pages: their paths, their place in the menu, and who may open them. rules/guide.ts has their help.
+import { modelOrigins } from '../api/auth';
 import { NextPage } from '../pages/screening/next';
 import { ScreenPage } from '../pages/screening/screen';
 import { OverviewPage } from '../pages/overview/overview-page';
@@ -146,6 +147,18 @@ export const MENU: MenuEntry[] = [
         roles: UNBLINDED,
         isNeeded: hasTwoVotes,
         below: [{ path: 'adjudicate/:stage/:study', page: reviewing('ConflictPage'), staysMounted: true }],
+      },
+      {
+        name: 'Second reading',
+        icon: 'reading',
+        path: 'second-reading',
+        page: reviewing('SecondReadingPage'),
+        roles: UNBLINDED,
+        isNeeded: (review) => review.hasScreening && modelOrigins().length > 0,
+        below: [
+          { path: 'second-reading/:stage', page: reviewing('SecondReadingPage') },
+          { path: 'second-look/:stage/:id/:study', page: reviewing('SecondLookPage'), staysMounted: true },
+        ],
       },
     ],
   },

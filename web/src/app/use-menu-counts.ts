@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
+import { OPEN_DIFFERENCES, useRead } from '../api/query';
 import { useLatestOverview } from '../components/overview/use-overview';
 import { useInbox } from '../pages/inbox/use-inbox';
 import { countsByPlace } from '../rules/todo';
@@ -7,6 +8,7 @@ import type { Counts } from './menu-model';
 /** The numbers in all badges: the to-do list, and unread notices. They are read again when another `place` opens. */
 export function useMenuCounts(place: string | undefined): Counts {
   const inbox = useInbox();
+  const differences = useRead([OPEN_DIFFERENCES], async () => 0, { enabled: false }).value;
   // That page reads the overview itself.
   const reads = place !== 'overview';
   const overview = useLatestOverview({ reads });
@@ -17,5 +19,10 @@ export function useMenuCounts(place: string | undefined): Counts {
   if (!overview.value?.steps.some(({ kind, partial }) => kind === 'checks' && partial))
     problems.current = counts['checks'];
   // An open query or change request usually has an unread notice too, so the two are not added.
-  return { checks: problems.current, ...counts, inbox: Math.max(counts['inbox'] ?? 0, inbox.value?.unread ?? 0) };
+  return {
+    checks: problems.current,
+    ...counts,
+    'second-reading': differences,
+    inbox: Math.max(counts['inbox'] ?? 0, inbox.value?.unread ?? 0),
+  };
 }

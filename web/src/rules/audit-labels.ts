@@ -61,6 +61,7 @@ export const AUDIT_LABELS: Record<string, string | null> = {
   SetHighlights: 'Changed the highlighted terms',
   CloseScreening: 'Closed screening',
   ReopenScreening: 'Reopened screening',
+  StartModelRun: 'Started a second reading by a language model',
   AssignTask: 'Assigned a comparison',
   ApproveUnanimous: 'Finalised the extractions that agree',
   RetractGold: 'Retracted final answers',

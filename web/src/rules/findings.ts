@@ -101,6 +101,8 @@ export function remedyOf({ key, kind, studies, studyCount, analysisId }: Finding
       return { label: 'Compare and finalise them', path: ['comparisons'] };
     case 'conflict':
       return { label: 'Resolve the conflicts', path: ['conflicts'] };
+    case 'questionedExclusions':
+      return { label: 'Look at them again', path: stage ? ['second-reading', stage] : ['second-reading'] };
     case 'undecided':
       return stage
         ? { label: 'List the studies', path: [`studies?stage=${stage}&outcome=Pending`] }

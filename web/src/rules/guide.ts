@@ -17,6 +17,7 @@ export const TOPICS: Record<string, string[]> = {
   'screening#changing-an-earlier-vote': ['votes', 'my-votes'],
   'screening#when-the-votes-differ': ['conflicts', 'adjudicate'],
   'screening#can-you-stop': ['stopping'],
+  'screening#a-second-reading-by-a-model': ['second-reading', 'second-look'],
   'searches#adding-pdfs': ['full-texts', 'retrieval'],
   'searches#finding-studies': ['studies', 'included'],
   forms: ['forms'],

@@ -27,3 +27,13 @@ export function withFreeMarks(marks: Mark[], others: Mark[]): Mark[] {
   const isFree = (other: Mark) => marks.every(({ start, end }) => end <= other.start || start >= other.end);
   return [...marks, ...others.filter(isFree)].sort((a, b) => a.start - b.start);
 }
+
+/** Also marks `passage` wherever a text has it. */
+export function withPassage(passage: string | undefined, matcher?: Matcher): Matcher | undefined {
+  if (!passage) return matcher;
+  return (text) => {
+    const start = text.indexOf(passage);
+    const marks: Mark[] = start < 0 ? [] : [{ start, end: start + passage.length, kind: 'hit' }];
+    return withFreeMarks(marks, matcher?.(text) ?? []);
+  };
+}

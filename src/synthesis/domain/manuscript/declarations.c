@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/domain/manuscript/declarations.h"
 
+#include "evidenced/synthesis/domain/manuscript/methods/methods.h"
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 #include "evidenced/synthesis/domain/wording/dates.h"
 
@@ -99,8 +100,9 @@ static void add_statement(struct evd_text text, const char *request, struct evd_
     evd_prose_lines(builder, text);
 }
 
-void evd_declarations_write(const struct evd_protocol *protocol, bool has_imported_analyses,
+void evd_declarations_write(const struct evd_methods *methods, bool has_imported_analyses,
                             struct evd_builder *builder) {
+    const struct evd_protocol *protocol = methods->protocol;
     const struct evd_protocol_statements *statements = protocol->statements;
     evd_prose_section(builder, 1, "declarations", "Other information");
     evd_prose_section(builder, 2, "registration", "Registration and protocol");
@@ -113,7 +115,11 @@ void evd_declarations_write(const struct evd_protocol *protocol, bool has_import
     add_statement(statements->interests, "Declare the authors' competing interests.", builder);
     evd_prose_section(builder, 2, "ai", "Use of artificial intelligence");
     add_statement(statements->ai_use,
-                  "Say which AI tools were used, for what, and how they were checked, or that none were.", builder);
+                  methods->model_runs.count > 0
+                      ? "Say which other AI tools were used, for what, and how they were checked, or that none were."
+                      : "Say which AI tools were used, for what, and how they were checked, or that none were.",
+                  builder);
+    evd_methods_add_model_declaration(methods, builder);
     evd_prose_section(builder, 2, "availability", "Availability of data and code");
     add_statement(statements->availability, "Say which forms, data and code are public, and where.", builder);
 }

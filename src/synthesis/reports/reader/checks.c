@@ -16,6 +16,7 @@
 #include "synthesis/reports/analyses/grade.h"
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 #include "synthesis/reports/reader/included_count.h"
+#include "synthesis/reports/reader/readings.h"
 #include "synthesis/reports/versions/retractions.h"
 
 #include <assert.h>
@@ -113,6 +114,7 @@ struct evd_report_checks *evd_report_checks_new(struct evd_call *call, const str
     read_members(call, reading);
     read_duplicates(call, reading);
     read_copies(call, reading);
+    evd_check_model_runs(call, reading->workflow, &reading->checks);
     return reading;
 }
 

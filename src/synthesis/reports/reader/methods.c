@@ -19,6 +19,7 @@
 #include "evidenced/workflow/screening_history.h"
 #include "evidenced/workflow/tasks.h"
 #include "synthesis/reports/reader/parts.h"
+#include "synthesis/reports/reader/readings.h"
 
 #include <assert.h>
 
@@ -533,6 +534,7 @@ void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods 
     evd_decision_copy_finish(draft->decisions);
     report->methods.flow = report->counted.flow;
     report->methods.previous_end_ms = report->counted.previous_end_ms;
+    report->methods.model_runs = evd_reported_runs_read(call, report->workflow, report->request.stamp, report->totals);
     for (struct evd_batch batch = evd_batch_of(EVD_INDEX_operations); evd_batch_next(call, &batch);)
         add_imports(call, report, &batch);
     if (report->form_count > 0) read_exposures(call, draft);

@@ -13,6 +13,8 @@ export { RequestChangePage } from '../../pages/studies/request-change';
 export { ProtocolPage } from '../../pages/protocol/protocol-page';
 export { ConflictPage } from '../../pages/screening/conflict-page';
 export { ConflictsPage } from '../../pages/screening/conflicts-page';
+export { SecondLookPage } from '../../pages/screening/second-reading/look-page';
+export { SecondReadingPage } from '../../pages/screening/second-reading/reading-page';
 export { IncludedRedirect } from '../../pages/studies/included-redirect';
 export { StudiesPage } from '../../pages/studies/studies-page';
 export { StudyPage } from '../../pages/studies/study-page';

@@ -20,6 +20,7 @@ export type BallotOptions = {
   /** The decision that this one replaces. */
   baseDecision?: string;
   offersMaybe?: boolean;
+  excludeLabel?: string;
   /** Set if `onDecide` and `onSkip` honour a hold, so that their keys can act at once. */
   holds?: { isLastHeld: () => boolean };
   /** Without it, the user can only read and move on. */
@@ -34,6 +35,7 @@ export type Ballot = {
   profile: Schemas['ProfileView'];
   subject: string;
   action: Action;
+  excludeLabel?: string;
   /** The decision is on its way, and a later edit would not be part of it. */
   isSending: boolean;
   entered: Entered;
@@ -119,5 +121,15 @@ export function useBallot(options: BallotOptions): Ballot {
   useShortcuts(Object.fromEntries(reasonKeys), { kind: 'instant' });
   useShortcuts({ n: focusNote }, { kind: 'focus' });
   useShortcuts({ q: () => fields.current?.querySelector<HTMLElement>('.add-quote')?.click() });
-  return { profile, subject, action: glance.busy ? glance : action, isSending, entered, enter, commands, fields };
+  return {
+    profile,
+    subject,
+    excludeLabel: options.excludeLabel,
+    action: glance.busy ? glance : action,
+    isSending,
+    entered,
+    enter,
+    commands,
+    fields,
+  };
 }

@@ -6,7 +6,7 @@ import { ErrorNote } from '../../ui/layout';
 import type { Ballot } from './ballot';
 import { VOTE_LOOKS } from './vote-badge';
 
-export function VoteButtons({ ballot: { commands, action } }: { ballot: Ballot }) {
+export function VoteButtons({ ballot: { commands, action, excludeLabel } }: { ballot: Ballot }) {
   const key = (name: string) => <kbd>{name[0]!.toUpperCase()}</kbd>;
   return (
     <>
@@ -15,7 +15,7 @@ export function VoteButtons({ ballot: { commands, action } }: { ballot: Ballot }
           (name) =>
             commands[name] && (
               <Button key={name} action={action} kind={VOTE_LOOKS[name].tone} onClick={commands[name]}>
-                <Icon name={VOTE_LOOKS[name].icon} /> {words(name)} {key(name)}
+                <Icon name={VOTE_LOOKS[name].icon} /> {(name === 'exclude' && excludeLabel) || words(name)} {key(name)}
               </Button>
             ),
         )}

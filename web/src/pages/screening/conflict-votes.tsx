@@ -1,14 +1,18 @@
 import type { Schemas } from '@evidenced/client';
+import type { ComponentChildren } from 'preact';
 import { QuoteList } from '../../components/quotes/quote-list';
 import { VoteBadge } from '../../components/votes/vote-badge';
 import { reasonText } from '../../rules/vote';
 import { Avatar } from '../../ui/avatar';
 import type { Voter } from './use-voters';
 
-/** A column of votes for each button of the decision. A Maybe is above Include. */
-export function ConflictVotes({ voters, profile }: { voters: Voter[]; profile: Schemas['ProfileView'] }) {
+type Props = { voters: Voter[]; profile: Schemas['ProfileView']; children?: ComponentChildren };
+
+/** A column of votes for each button of the decision. A Maybe is above Include, and so are the children. */
+export function ConflictVotes({ voters, profile, children }: Props) {
   const column = (decision: Schemas['Verdict']) => (
     <div class="stack tight">
+      {decision === 'include' && children}
       {voters
         .filter(({ vote }) => vote.decision === decision)
         .map(({ vote, label, avatar }) => (

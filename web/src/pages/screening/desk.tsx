@@ -13,6 +13,8 @@ import type { Highlights } from '../../components/study/highlights';
 import { CriteriaChange } from './criteria-change';
 import { DeskDiscussion } from './desk-discussion';
 import { HighlightsCard } from './highlights-card';
+import { withoutMarkup } from '../../rules/markup';
+import { withPassage } from '../../ui/highlighted';
 import { Icon } from '../../ui/icon';
 import { useShortcuts } from '../../ui/shortcuts';
 import { Into } from '../../ui/slot';
@@ -25,6 +27,8 @@ type Props = Omit<BallotOptions, 'subject'> & {
   /** Who sees the votes, or what the last one was. */
   status: ComponentChildren;
   subject?: string;
+  /** A sentence of the abstract to mark. */
+  sentence?: string;
   /** The votes to resolve, which go above the buttons. */
   votes?: ComponentChildren;
   voterOfReason?: (reason: string) => string | undefined;
@@ -37,7 +41,7 @@ type Sheet = 'criteria' | 'reason' | 'note';
 const FIRST_CONTROL: Record<Sheet, string> = { criteria: '.criteria p', reason: '[name=reason]', note: 'textarea' };
 
 /** Goes inside a `DeskFrame`, which shows the full text if there is one to show. */
-export function Desk({ study, tags, highlights, status, votes, voterOfReason, children, ...options }: Props) {
+export function Desk({ study, tags, highlights, sentence, status, votes, voterOfReason, children, ...options }: Props) {
   const [opened, setOpened] = useState<{ study: string; sheet: Sheet }>();
   const sheet = opened?.study === study.id ? opened.sheet : undefined;
   const open = (next?: Sheet) => setOpened(next && { study: study.id, sheet: next });
@@ -111,7 +115,13 @@ export function Desk({ study, tags, highlights, status, votes, voterOfReason, ch
         onScroll={(event) => (isScrolled.current = event.currentTarget.scrollTop > 0)}
       >
         {notes}
-        <StudyText study={study} matcher={highlights.shown ? hitMatcher(study, highlights.matcher) : undefined} />
+        <StudyText
+          study={study}
+          matcher={withPassage(
+            sentence && withoutMarkup(sentence),
+            highlights.shown ? hitMatcher(study, highlights.matcher) : undefined,
+          )}
+        />
       </div>
       <div class="vote-bar">
         {exclusionReasons.length > 0 && sheetButton('reason', 'tag', ballot.entered.reason ? 'Reason ✓' : 'Reason')}

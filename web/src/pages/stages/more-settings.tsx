@@ -1,4 +1,5 @@
 // The settings of a stage that most reviews leave alone.
+import { modelOrigins } from '../../api/auth';
 import { useProject } from '../../api/context';
 import { MemberOptions, nameOf, useMembers } from '../../components/members/members';
 import { count, dateTime } from '../../rules/format';
@@ -83,6 +84,9 @@ export function MoreSettings({ editing: { stored, setup, changes, edit } }: { ed
           <MemberOptions roles={['reviewer']} />
         </select>
       </Field>
+      {stage.profileId && modelOrigins().length === 0 && (
+        <small>A language model can read your abstracts again, once the server’s operator sets model-origins.</small>
+      )}
       {batches.length > 0 && (
         <ul class="list" aria-label="Earlier batches">
           {batches.map(({ all, studies, reviewerId, at }) => (

@@ -2,10 +2,9 @@
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_DECLARATIONS_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_DECLARATIONS_H
 
-#include "evidenced/domain/protocol/views.h"
 #include "evidenced/synthesis/domain/manuscript/builder.h"
+#include "evidenced/synthesis/domain/results/methods.h"
 
-void evd_declarations_write(const struct evd_protocol *protocol, bool has_imported_analyses,
-                            struct evd_builder *builder);
+void evd_declarations_write(const struct evd_methods *methods, bool has_imported_analyses, struct evd_builder *builder);
 
 #endif

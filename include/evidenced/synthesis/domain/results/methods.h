@@ -7,6 +7,7 @@
 #include "evidenced/domain/forms/late_items.h"
 #include "evidenced/domain/protocol/views.h"
 #include "evidenced/domain/screening/kappa.h"
+#include "evidenced/domain/screening/reading.h"
 #include "evidenced/domain/screening/stopping.h"
 #include "evidenced/synthesis/domain/results/form_study.h"
 
@@ -69,6 +70,7 @@ struct evd_methods {
     struct evd_methods_screening *screenings;
     struct evd_methods_form *forms;
     size_t screening_count, form_count;
+    struct evd_reported_runs model_runs;
     int64_t removed;                        /* studies, after their first vote */
     int64_t authors_asked, authors_replied; /* studies, by the contacts logged in their discussions */
     int64_t imported_records; /* all that came with the file. The flow may count them as from an unnamed database */

@@ -20,6 +20,9 @@ bool evd_methods_have_criteria(const struct evd_methods *methods);
 void evd_methods_add_screenings(const struct evd_methods *methods, enum evd_methods_style style,
                                 struct evd_builder *builder);
 
+/** A paragraph for each run of a language model. */
+void evd_methods_add_model_runs(const struct evd_methods *methods, struct evd_builder *builder);
+
 /** What the flow counts, but the steps do not describe. */
 void evd_methods_add_selection_gaps(const struct evd_methods *methods, struct evd_builder *builder);
 

@@ -131,6 +131,7 @@ void evd_methods_add_screenings(const struct evd_methods *methods, enum evd_meth
         add_screening(methods, &methods->screenings[i], style, builder);
         *evd_builder_unit(builder) = unit;
     }
+    evd_methods_add_model_runs(methods, builder);
 }
 
 /* An imported study has a decision, although nobody may have screened anything here. */

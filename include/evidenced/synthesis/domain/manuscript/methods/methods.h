@@ -17,6 +17,9 @@ void evd_methods_write_collection(const struct evd_methods *methods, struct evd_
 /** The section on how bias was judged. Nothing unless a form judges it. */
 void evd_methods_write_bias(const struct evd_methods *methods, struct evd_builder *builder);
 
+/** In the declaration on AI: the runs of language models, their gaps, and their prompts for the supplement. */
+void evd_methods_add_model_declaration(const struct evd_methods *methods, struct evd_builder *builder);
+
 /** The section that names the software. */
 void evd_methods_write_software(const char *version, bool has_analyses, struct evd_builder *builder);
 

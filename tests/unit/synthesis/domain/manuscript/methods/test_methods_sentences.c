@@ -73,7 +73,7 @@ static const char *text_now(void) {
     evd_methods_write_selection(&review.methods, builder);
     evd_methods_write_collection(&review.methods, builder);
     evd_methods_write_bias(&review.methods, builder);
-    evd_declarations_write(&review.protocol, false, builder);
+    evd_declarations_write(&(struct evd_methods){.protocol = &review.protocol}, false, builder);
     evd_methods_write_strategies(&review.methods, builder);
     return text_of(builder);
 }

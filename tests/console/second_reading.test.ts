@@ -1,0 +1,152 @@
+// A language model reads the decided abstracts again, and a person looks once more where it differs.
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { askModel } from '../../web/src/pages/screening/second-reading/ask-model.js';
+import { body } from '../http/support/screening.js';
+import { audit, click, closeTab, MARKUP, sees } from './browser.js';
+import { completion, mockModel, NOTE, screenedAlone, SENTENCE, startPilot } from './second_reading.js';
+import type { Reply, Sent } from './second_reading.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+const KEY = 'a-key-for-this-test';
+const ANSWER = { reason: 'No trial.', sentence: 1, answer: 'exclude' };
+
+let respond: Parameters<typeof mockModel>[0];
+const model = await mockModel((...request) => respond(...request));
+after(model.close);
+setUpStories(async () => ({ 'model-origins': model.origin }));
+
+/** The last reply is repeated. */
+function ask(replies: Reply[], pauses: number[] = [], sentences = ['One.']) {
+  respond = () => (replies.length > 1 ? replies.shift() : replies[0])!;
+  const asking = {
+    endpoint: { origin: model.origin, path: '/v1', key: KEY },
+    instructions: { model: 'small', prompt: 'x'.repeat(600) },
+    signal: new AbortController().signal,
+    pause: async (ms: number) => void pauses.push(ms),
+  };
+  return askModel(asking, { studyId: 'a', title: 'A', sentences });
+}
+
+test('each reply is an answer or a named failure', async () => {
+  const cases: [Reply, string][] = [
+    [completion(ANSWER), 'exclude'],
+    [completion(`<think>{}</think>\`\`\`json\n${JSON.stringify(ANSWER)}\n\`\`\``), 'exclude'],
+    [completion({ ...ANSWER, sentence: 2 }), 'invalid'],
+    [completion({ ...ANSWER, answer: 'maybe' }), 'invalid'],
+    [completion('I would exclude it.'), 'invalid'],
+    [{ json: null }, 'invalid'],
+    [completion(ANSWER, { finish_reason: 'tool_calls' }), 'invalid'],
+    [completion(ANSWER, { finish_reason: 'length' }), 'tooLong'],
+    [completion(ANSWER, {}, 100), 'tooLong'],
+    [{ status: 400, json: { error: { code: 400, type: 'exceed_context_size_error' } } }, 'tooLong'],
+    [completion(ANSWER, { message: { content: null, refusal: 'No.' } }), 'refused'],
+  ];
+  for (const [reply, expected] of cases) {
+    const { answer, failure } = await ask([reply]);
+    assert.equal(answer ?? failure, expected, JSON.stringify(reply));
+  }
+  assert.equal((await ask([], [], [])).failure, 'noAbstract');
+});
+
+test('a busy service is asked again after growing pauses, and a refusal is not', async () => {
+  const pauses: number[] = [];
+  const busy = [408, 429, 503].map((status) => ({ status, json: {} }));
+  assert.equal((await ask([...busy, completion(ANSWER)], pauses)).answer, 'exclude');
+  await assert.rejects(ask([{ status: 403, json: {} }], pauses), /Check that your key may use this model/);
+  assert.deepEqual(pauses, [1000, 2000, 4000]);
+  await assert.rejects(ask([{ status: 429, json: {} }]), /limits your requests. Check your quota/);
+});
+
+story('a pilot, a closed tab, the rest, one reversal, and the paper', async () => {
+  const { review, screening, ada, address } = await screenedAlone(daemon, 80);
+  const read = (path: string) => body(ada.get(review.path + path));
+  const counts = async () => [
+    (await body(ada.get(`${screening.path}/progress`))).screening,
+    (await read('/prisma')).counts,
+  ];
+  const before = await counts();
+  const sent: Sent[] = [];
+  let answered = 0;
+  let mostAnswered = 1 + 50 + 15;
+  respond = (request, authorization) => {
+    sent.push(request);
+    if (authorization !== `Bearer ${KEY}`) return { status: 401, json: {} };
+    if (request.model === 'private') return { json: {}, refusesOrigin: true };
+    if (request.model === 'short') return completion(ANSWER, {}, 20);
+    if (request.model !== 'small') return { status: 404, json: {} };
+    if (++answered > mostAnswered) return { status: 429, json: {} };
+    const part = Number(/part (\d+)/.exec(request.messages[1]!.content)?.[1]);
+    if (part % 10 !== 0 && part % 10 !== 1) return completion(ANSWER);
+    const reason = `Adults with asthma are reported as their own group. ${MARKUP}`;
+    return completion({ reason, sentence: 3, answer: part % 20 === 1 ? 'unsure' : 'include' });
+  };
+
+  const first = await open(ada, address);
+  await sees(first, 'Their licences allow that');
+  await audit(first, 'second-reading-start');
+  for (const [name, key, advice] of [
+    ['small', 'wrong', 'does not accept this key'],
+    ['large', KEY, 'does not know the model “large”'],
+    ['private', KEY, 'refuses this console’s address'],
+    ['short', KEY, 'Give the model a longer context'],
+  ] as const) {
+    await startPilot(first, name, key);
+    await sees(first, advice);
+  }
+  await startPilot(first, 'small', KEY);
+  await sees(first, 'The model has read 50 of 80 abstracts');
+  await audit(first, 'second-reading-pilot');
+  await click(first, 'Read the other 30');
+  await sees(first, 'limits your requests');
+  await sees(first, 'It has read 15 more abstracts');
+  const page = await first.context().newPage();
+  const storage = () => JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie, location.href]);
+  assert.ok(!(await first.evaluate(storage)).includes(KEY));
+  await closeTab(first);
+
+  mostAnswered = Infinity;
+  const toDaemon: string[] = [];
+  page.on('request', (request) => {
+    if (request.url().startsWith(daemon.api))
+      toDaemon.push(JSON.stringify([request.url(), request.headers(), request.postData()]));
+  });
+  await page.goto(`${daemon.api}/app/#${address}?token=${ada.token}`);
+  await sees(page, /The model has read (5[5-9]|6[0-5]) of 80/);
+  await page.locator('[name=key]').fill(KEY);
+  await page.getByRole('button', { name: /Read the other/ }).click();
+  await sees(page, 'The model has read 80 of 80 abstracts');
+  assert.deepEqual(await counts(), before);
+  assert.ok(!toDaemon.join().includes(KEY));
+  assert.ok(!JSON.stringify(await page.context().storageState({ indexedDB: true })).includes(KEY));
+  // Included and excluded records differ only in their number here.
+  const shapes = sent
+    .filter((each) => each.model === 'small')
+    .map((each) => JSON.stringify(each).replace(/part \d+/, ''));
+  assert.equal(new Set(shapes).size, 2, 'the invented record, and all others');
+  assert.deepEqual(Object.keys(sent[0]!), ['model', 'messages', 'response_format']);
+  assert.ok(!shapes.join().includes(NOTE));
+
+  await click(page, 'Go through these 8');
+  await page.locator('mark', { hasText: SENTENCE }).waitFor();
+  const left = (count: number) => sees(page.locator('.conflict-progress'), `${count} left`);
+  const choose = (name: RegExp) => page.locator('.vote-bar').getByRole('button', { name, disabled: false }).click();
+  await choose(/^Include/);
+  await left(7);
+  await choose(/^Undo/);
+  await left(8);
+  assert.deepEqual(await counts(), before);
+  await choose(/^Include/);
+  await left(7);
+  await choose(/^Keep excluded/);
+  await left(6);
+  await page.locator('mark', { hasText: SENTENCE }).waitFor();
+  await audit(page, 'second-reading');
+  await page.goto(`${daemon.api}/app/#/projects/${review.project}/manuscript`);
+  await page.locator('.side').getByText('Selection process').click();
+  await sees(
+    page,
+    'It retained 8 of 8 inclusions (100%, 95% CI 68 to 100) and questioned 8 of 72 exclusions. A reviewer looked at 2 of these again, and reversed 1.',
+  );
+  assert.equal((await body(ada.get(`${screening.path}/model-runs`))).items.length, 1, 'a failed connection is no run');
+});

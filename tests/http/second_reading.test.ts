@@ -1,0 +1,121 @@
+// A language model's readings are stored and reported, and decide nothing.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { Daemon } from './support/daemon.js';
+import { republishProfile } from './support/publishing.js';
+import { Review } from './support/review.js';
+import { body, Screening } from './support/screening.js';
+import { readAll, RUN, startRun, unread } from './support/second_reading.js';
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+/** The first two studies are included, the last is undecided, and the others are excluded. */
+async function screened(count: number) {
+  const review = await Review.create(daemon, 'Read again');
+  const abstract = 'Adults, e.g. nurses, took part. It helped.';
+  await review.addStudies(Array.from({ length: count }, (_, i) => ({ title: `Study n${i}`, abstract })));
+  const screening = await Screening.add(review, { criteria: 'Trials', agreement: { mode: 'single' } });
+  const { admin, studies } = review;
+  const ada = await review.member('reviewer');
+  const votes: string[] = [];
+  for (const [at, study] of studies.slice(0, -1).entries())
+    votes.push((await body(screening.decide(ada, study, at < 2 ? 'include' : 'exclude'))).decisionId);
+  const run = await startRun(screening);
+  const path = `${review.path}/model-runs/${run}`;
+  const read = (below: string) => body(admin.get(review.path + below));
+  const text = async (file: string) => (await admin.get(`${review.path}/exports/${file}`)).text;
+  return { review, screening, admin, studies, ada, votes, run, path, read, text };
+}
+
+test('the questions are the decided, unread studies, once each, wherever the run stopped', async () => {
+  const { review, admin, studies, run, path } = await screened(13);
+  const all = await unread(review, run);
+  assert.deepEqual(all.map(({ studyId }) => studyId).sort(), studies.slice(0, 12).sort());
+  assert.deepEqual(Object.keys(all[0]!), ['studyId', 'title', 'sentences']);
+  assert.deepEqual(all[0]!.sentences, ['Adults, e.g. nurses, took part.', 'It helped.']);
+  await body(admin.post(`${path}/readings`, { readings: [{ studyId: all[5]!.studyId, failure: 'refused' }] }));
+  for (const limit of [1, 2, 3, 7, 100])
+    assert.deepEqual(await unread(review, run, limit), [...all.slice(6), ...all.slice(0, 5)], `by ${limit}`);
+});
+
+test('a batch is refused whole, with its first fault', async () => {
+  const { review, screening, admin, studies, run, path } = await screened(4);
+  const good = { studyId: studies[0], answer: 'include', sentence: 2 };
+  for (const [bad, pointer, code] of [
+    [good, 'studyId', 'alreadyRead'],
+    [{ ...good, studyId: studies[3] }, 'studyId', 'notDecided'],
+    [{ ...good, studyId: studies[1], sentence: 3 }, 'sentence', 'unknownSentence'],
+    [{ ...good, studyId: studies[1], failure: 'invalid' }, 'answer', 'answerOrFailure'],
+    [{ studyId: studies[1] }, 'answer', 'answerOrFailure'],
+  ] as const) {
+    const { errors } = (await admin.post(`${path}/readings`, { readings: [good, bad] })).json;
+    assert.deepEqual([errors[0].pointer, errors[0].code], [`/readings/1/${pointer}`, code]);
+  }
+  assert.equal((await unread(review, run)).length, 3);
+  await body(admin.post(`${path}/readings`, { readings: [good] }));
+  await admin.refused('ValidationFailed', 'POST', `${path}/readings`, { body: { readings: [good] } });
+  const start = `${screening.path}/model-runs`;
+  await admin.refused('ValidationFailed', 'POST', start, { body: { ...RUN, origin: 'https://a.test/?key=1' } });
+  await admin.refused('StaleBase', 'POST', start, { body: { ...RUN, profileVersion: 2 } });
+  await admin.refused('InUse', 'DELETE', screening.path);
+});
+
+test('new criteria end a run', async () => {
+  const { review, screening, admin, path } = await screened(2);
+  await republishProfile(review, screening.profile, { criteria: 'Large trials', agreement: { mode: 'single' } });
+  await admin.refused('StaleBase', 'GET', `${path}/questions`);
+  await admin.refused('StaleBase', 'POST', `${path}/readings`, { body: { readings: [] } });
+  assert.equal((await body(admin.get(path))).outdated, true);
+});
+
+test('differences are a finding and a gap until each is kept or reversed, and are hidden while Pending', async () => {
+  const { review, screening, admin, studies, ada, votes, run, path, read, text } = await screened(8);
+  const { version } = await read(`/studies/${studies[2]}`);
+  const answers = ['include', 'exclude', 'include', 'unsure', 'unsure', 'exclude'];
+  await readAll(review, run, ({ studyId }) => {
+    const answer = answers[studies.indexOf(studyId)];
+    return answer ? { answer, sentence: 2, reason: '=1+1', model: 'small-1' } : { failure: 'tooLong' };
+  });
+  assert.equal((await read(`/studies/${studies[2]}`)).version, version);
+  const found = async () =>
+    (await read('/checks')).findings
+      .filter(({ kind }: any) => kind === 'questionedExclusions')
+      .map((each: any) => each.studyCount);
+  assert.deepEqual(await found(), [3]);
+  assert.match(await text('manuscript.md'), /Questioned exclusions await a decision \(n = 3\)/);
+
+  await body(admin.post(`${path}/readings/${studies[2]}/review`, { reviewed: true }));
+  await admin.refused('NotFound', 'POST', `${path}/readings/${studies[5]}/review`, { body: { reviewed: true } });
+  await body(screening.decide(ada, studies[3]!, 'include', { baseDecision: votes[3] }));
+  await body(screening.withdraw(ada, studies[4]!, votes[4]!));
+  const report = await body(admin.get(path));
+  assert.deepEqual([report.retained, report.inclusions, report.questioned, report.exclusions], [1, 2, 2, 3]);
+  assert.deepEqual([report.unread, report.failures], [0, [{ failure: 'tooLong', count: 1 }]]);
+  assert.deepEqual(report.differences.map(({ state }: any) => state).sort(), ['kept', 'reversed']);
+  assert.deepEqual(await found(), []);
+
+  const table = await text('readings.csv');
+  assert.equal(table.trim().split('\n').length, 7);
+  assert.ok(!table.includes(studies[4]!));
+  assert.match(table, /Excluded,unsure,"?'=1\+1"?,It helped\.,,reversed/);
+
+  await startRun(screening);
+  assert.equal((await body(admin.get(`${screening.path}/model-runs`))).items.length, 2);
+  const manuscript = (await text('manuscript.md')).replaceAll('\\', '');
+  assert.match(manuscript, /A language model \(small, which responded as small-1, through https:\/\/models.test, /);
+  assert.ok(
+    manuscript.includes(
+      'read the titles and abstracts of 5 decided records without seeing the decisions. It could not read 1 record. ' +
+        'It retained 1 of 2 inclusions (50%, 95% CI 9 to 91) and questioned 2 of 3 exclusions. ' +
+        'A reviewer looked at these again, and reversed 1. The model excluded nothing.',
+    ),
+  );
+  assert.match(manuscript, /In a further run, .* gave no answers/);
+  assert.match(manuscript, /Declare any interests in the model[^]*Keep the trials\./);
+  assert.equal(JSON.parse((await admin.get(`${review.path}/verification`)).text).summary.findings, 0);
+  assert.match(await (await fetch(`${daemon.admin}/metrics`)).text(), /model_readings_total\{result="failed"\} [1-9]/);
+});

@@ -1,0 +1,59 @@
+// The exclusions that a run questions, and a person's second decision on one.
+import type { Schemas } from '@evidenced/client';
+import { useEffect } from 'preact/hooks';
+import { useProject } from '../../../api/context';
+import type { ProjectApi } from '../../../api/project-api';
+import { OPEN_DIFFERENCES, queryClient, useGet } from '../../../api/query';
+import type { Screening } from '../../../components/votes/screening';
+import type { Decision } from '../../../rules/vote';
+
+export type Difference = Schemas['QuestionedExclusion'];
+
+export const ANSWER_LOOKS = {
+  include: { tone: 'good', label: 'Would include' },
+  unsure: { tone: 'warn', label: 'Unsure' },
+  exclude: { tone: 'bad', label: 'Would exclude' },
+} as const;
+
+/** It reads the whole project, so commands do not repeat it. */
+export function useRunReport(run: string) {
+  const report = useGet('/model-runs/{run}', { run }, undefined, { meta: { isSnapshot: true } });
+  return report.value?.run.id === run ? report : { ...report, value: undefined };
+}
+
+/** For the menu's badge. */
+export function useOpenCount(open: number | undefined): void {
+  const { api } = useProject();
+  useEffect(() => void queryClient.setQueryData([api.project, OPEN_DIFFERENCES], open), [open]);
+}
+
+/** The next open one after `study`, starting over at the end of the list. */
+export function openAfter(differences: Difference[], study?: string): string | undefined {
+  const at = differences.findIndex(({ studyId }) => studyId === study);
+  return [...differences.slice(at + 1), ...differences.slice(0, Math.max(at, 0))].find(({ state }) => state === 'open')
+    ?.studyId;
+}
+
+const OVERRULE_REASON = 'Looked at again, after a language model questioned the exclusion.';
+
+type Correction = { stage: string; screening: Screening; decision: Decision; isAdmin: boolean };
+
+/** Changes the user's own vote, unless she can settle the outcome herself among several. Otherwise it adjudicates. */
+export async function correct(api: ProjectApi, { stage, screening, decision, isAdmin }: Correction): Promise<void> {
+  const { own, votes = [], outcome, adjudication } = screening.state;
+  const ids = { stage, study: screening.record.id };
+  const inForce = outcome?.adjudicationId ? adjudication : undefined;
+  const isConflict = outcome?.finalResult === 'Conflict';
+  const maySettle = isAdmin && screening.profile.definition?.agreement.consensus && votes.length > 1 && !isConflict;
+  const path = '/stages/{stage}/studies/{study}';
+  if (own && !inForce && !maySettle)
+    return void (await api.post(`${path}/decision`, ids, { ...decision, baseDecision: own.id }, { refresh: false }));
+  const overrules = inForce ? inForce.origin === 'overrule' || !inForce.inputs?.length : !isConflict;
+  const body = {
+    ...decision,
+    baseDecision: inForce?.id,
+    inputs: outcome?.inputs ?? [],
+    ...(overrules && { overruleReason: OVERRULE_REASON }),
+  };
+  await api.post(`${path}/adjudication`, ids, body, { refresh: false });
+}
