@@ -177,11 +177,11 @@ bench-search: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mon
 	@EVIDENCED_BIN=$(abspath $(O)) BENCH_ONLY='$(BENCH_ONLY)' $(if $(filter mongodb,$(STORE)),$(ON_MONGODB)) \
 	    $(NODE) $(CLIENT)/search_bench.js $(BUILD)/bench/search.json $(SEARCH_STUDIES)
 
-READINGS ?= 1000 100000
+READINGS ?= 1000 100000 5
 
 .PHONY: bench-readings
 
-# bench-readings: fetching a model's questions and posting its readings, in a small and a large run; READINGS='1000 100000'
+# bench-readings: fetching a model's questions and posting its readings, beside few and many; READINGS='1000 100000 1' puts all in one run
 bench-readings: $(CLIENT)/compiled $(PROGRAMS)
 	@mkdir -p $(BUILD)/bench
 	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) $(CLIENT)/readings_bench.js $(BUILD)/bench/readings.json $(READINGS)

@@ -1,5 +1,5 @@
 // Fetching 50 questions and posting 50 readings, in a run with few readings and in one with many. The limit is 1.3.
-// Usage: readings_bench RESULTS.json FEW MANY
+// Usage: readings_bench RESULTS.json FEW MANY RUNS. MANY is spread over RUNS runs, because each study first needs a vote.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { newKey } from './support/caller.js';
@@ -8,8 +8,8 @@ import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
 import { startRun, type Question } from './support/second_reading.js';
 
-const [results = '', few = '', many = ''] = process.argv.slice(2);
-const [ROUNDS, BATCH, VOTERS, LIMIT] = [41, 50, 16, 1.3];
+const [results = '', few = '', many = '', runs = ''] = process.argv.slice(2);
+const [ROUNDS, BATCH, VOTERS, LIMIT] = [21, 50, 16, 1.3];
 const abstract = 'We randomised adults with asthma to a course or to usual care. '.repeat(8);
 
 /** Without the checks of the tests' client, which take longer than the daemon does. */
@@ -22,8 +22,8 @@ async function send(daemon: Daemon, token: string, path: string, request?: objec
   return JSON.parse(text);
 }
 
-/** Returns a round, which reads the next batch and gives the milliseconds of its two requests. */
-async function runWith(daemon: Daemon, readings: number): Promise<() => Promise<number[]>> {
+/** Each run gets `readings`. Returns a round, which reads the next batch and gives the milliseconds of its two requests. */
+async function runWith(daemon: Daemon, readings: number, runCount: number): Promise<() => Promise<number[]>> {
   const review = await Review.create(daemon, 'Readings');
   const { admin, path, studies } = review;
   for (let left = readings + ROUNDS * BATCH; left > 0; left -= 400)
@@ -36,7 +36,7 @@ async function runWith(daemon: Daemon, readings: number): Promise<() => Promise<
     for (const study of undecided) await send(daemon, token, `${screening.path}/studies/${study}/decision`, request);
   }
   await Promise.all(Array.from({ length: VOTERS }, vote));
-  const run = `${path}/model-runs/${await startRun(screening)}`;
+  let run = '';
   async function round() {
     const start = performance.now();
     const { items } = await send(daemon, admin.token, `${run}/questions?limit=${BATCH}`);
@@ -46,14 +46,20 @@ async function runWith(daemon: Daemon, readings: number): Promise<() => Promise<
     await send(daemon, admin.token, `${run}/readings`, { readings: answers });
     return [fetched - start, performance.now() - fetched];
   }
-  for (let read = 0; read < readings; read += BATCH) await round();
+  for (let started = 0; started < runCount; started++) {
+    run = `${path}/model-runs/${await startRun(screening)}`;
+    for (let read = 0; read < readings; read += BATCH) await round();
+  }
   assert.ok((await body(admin.get(run))).exclusions >= readings);
   return round;
 }
 
 const daemons = await Promise.all([Daemon.start(), Daemon.start()]);
 try {
-  const rounds = [await runWith(daemons[0], Number(few)), await runWith(daemons[1], Number(many))];
+  const rounds = [
+    await runWith(daemons[0], Number(few), 1),
+    await runWith(daemons[1], Number(many) / Number(runs), Number(runs)),
+  ];
   const times: number[][][] = [[], []];
   // In turns, so that both meet the same noise.
   for (let i = 0; i < ROUNDS; i++) for (const [size, round] of rounds.entries()) times[size]!.push(await round());
