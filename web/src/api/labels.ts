@@ -74,6 +74,7 @@ export const POST_LABELS = {
   '/stages/{stage}/settings': 'Change a stage’s settings',
   '/stages/{stage}/studies/{study}/adjudication': 'Resolve a conflict',
   '/stages/{stage}/studies/{study}/adjudication/withdraw': 'Undo the decision on a conflict',
+  '/stages/{stage}/studies/{study}/decision': 'Change a vote',
   '/stages/{stage}/studies/{study}/claim/release': 'Release a study',
   '/stages/{stage}/studies/{study}/decision/withdraw': 'Withdraw your vote',
   '/stages/{stage}/studies/{study}/skip': 'Skip a study',

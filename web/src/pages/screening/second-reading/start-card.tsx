@@ -5,7 +5,7 @@ import { modelOrigins } from '../../../api/auth';
 import { useProject } from '../../../api/context';
 import { useGet } from '../../../api/query';
 import { PILOT_RECORDS, promptOf } from '../../../rules/model-reading';
-import { Choice, Field, Form, textOf } from '../../../ui/controls';
+import { Field, Form, textOf } from '../../../ui/controls';
 import { Loaded, Note } from '../../../ui/layout';
 import { EndpointFields, endpointOf, hostOf } from './endpoint-fields';
 import type { Reader } from './use-reader';
@@ -51,9 +51,12 @@ export function StartCard({ stage, reader, onStarted }: Props) {
                 <summary>The prompt</summary>
                 <p class="lines">{promptOf(loaded.definition)}</p>
               </details>
-              <Choice key={`consent ${origin}`} required>
-                Your criteria, and the titles and abstracts, go to {hostOf(origin)}. Their licences allow that.
-              </Choice>
+              <label key={`consent ${origin}`} class="choice">
+                <input type="checkbox" required />
+                <span>
+                  Your criteria, and the titles and abstracts, go to {hostOf(origin)}. Their licences allow that.
+                </span>
+              </label>
               <small>The manuscript reports every run, even if you stop.</small>
             </Form>
           </div>
