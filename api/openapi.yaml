@@ -37706,6 +37706,11 @@ components:
           items:
             $ref: "#/components/schemas/PairAgreement"
           description: Reviewers who have items in common.
+        tokenVotes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: In screening, the votes in these statistics that were sent with a personal token. Absent if there are none.
     AlreadyDecided:
       type: object
       description: Already decided. Nothing was changed.

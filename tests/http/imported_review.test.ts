@@ -6,6 +6,7 @@ import { Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { expectFlow } from './support/flow.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
+import { settled } from './support/publishing.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -110,6 +111,68 @@ test('a doubtful result that several analyses repeat is one finding', async () =
   assert.match(slips[0].detail, /^Pain \d: Drug 20, SD 0\.9, .*\(entered 3 times in this study\)\./);
 });
 
+test('the key of a repeated doubtful result outlasts the rename of any copy', async () => {
+  const rows = row('a', 0.9) + row('b', 9) + row('c', 10) + row('d', 11);
+  const { review, get, findings } = await imported(revman([rows, rows, rows]), []);
+  const [{ key }] = await findings('likelySlip');
+  const [{ id }] = (await get('/forms')).items;
+  for (const [old, label] of [
+    ['Pain 1', 'Soreness'],
+    ['Pain 3', 'Ache'],
+  ]) {
+    const { version, publishedVersionId } = await get(`/forms/${id}`);
+    const { questions } = await get(`/forms/${id}/versions/${publishedVersionId}`);
+    const list = questions.find(({ measures }: any) => measures === 'listedOutcome');
+    const outcomes = list.options
+      .filter(({ outcome }: any) => outcome)
+      .map((each: any) => (each.label === old ? { ...each, label } : each));
+    const outcomeList = { questionId: list.id, outcomes };
+    await body(review.admin.post(`${review.path}/forms/${id}/publications`, { baseVersion: version, outcomeList }));
+    await settled(Object.assign(review, { form: id }));
+    assert.deepEqual(
+      (await findings('likelySlip')).map((each: any) => each.key),
+      [key],
+    );
+  }
+});
+
+/** Analyses with RevMan's default arms, each as its title and the direction that its plot's labels state. */
+const plotted = (...plots: [string, 'lower' | 'higher'][]) =>
+  revman(plots.map(() => row('a', 9) + row('b', 10))).replace(/<NAME>Pain (\d)<.*?<\/GROUP_LABEL_2>/gs, (_, number) => {
+    const [title, better] = plots[number - 1]!;
+    const [left, right] = better === 'lower' ? ['experimental', 'control'] : ['control', 'experimental'];
+    return `<NAME>${title}</NAME><GRAPH_LABEL_1>Favours ${left}</GRAPH_LABEL_1><GRAPH_LABEL_2>Favours ${right}</GRAPH_LABEL_2>`;
+  });
+
+test('plots that give one scale opposite directions are doubts, until they are answered', async () => {
+  const file = plotted(
+    ['ADL score', 'higher'],
+    ['ADL mean difference', 'lower'],
+    ['ADL-MCI score', 'lower'],
+    ['Mood at week 2', 'lower'],
+    ['Mood at week 6', 'higher'],
+    ['Mood of carers', 'higher'],
+  );
+  async function directions(answers: typeof ANSWERS) {
+    const { get, findings } = await imported(file, answers);
+    const results = await Promise.all(
+      (await get('/analyses')).items.map(({ id }: any) => get(`/analyses/${id}/result`)),
+    );
+    return [results.map(({ better }) => better ?? '?').join(' '), (await findings('importDoubt')).length];
+  }
+  assert.deepEqual(await directions([]), ['? ? lower ? ? higher', 4]);
+  const answers = ['1.1 ADL score', '1.2 ADL mean difference'].map((name) => ({
+    id: `better:${name}`,
+    value: 'higher',
+  }));
+  assert.deepEqual(await directions(answers), ['higher higher lower ? ? higher', 2]);
+});
+
+test('RevMan’s default labels are not listed as a comparison', async () => {
+  const { review } = await imported(plotted(['Pain', 'lower']), []);
+  assert.match(textOf(await manuscriptOf(review), 'measures'), /^Results were expressed as/);
+});
+
 test('judgements that the file lacks are one finding, which does not call the results left out', async () => {
   const { findings } = await imported(
     'Study,D1,D2,Overall\nLund 2020,Low,,\nEk 2018,,High,\nBerg 2019,Low,Low,Low\n',
@@ -120,6 +183,7 @@ test('judgements that the file lacks are one finding, which does not call the re
     (await findings('importedUnjudged')).map(({ studyCount }: any) => studyCount),
     [2],
   );
+  assert.doesNotMatch((await findings('importedUnjudged'))[0].effect, /exports lack/);
 });
 
 test('a study stays in the traffic lights if one domain does not apply to it', async () => {

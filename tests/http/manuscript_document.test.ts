@@ -164,7 +164,7 @@ test('an arm has the size of its results, and a judgement holds for all times of
   assert.match(textOf(manuscript, 'bias-methods'), /for each outcome of each study/);
   assert.match(
     textOf(manuscript, 'bias'),
-    /judged for 1 outcome of 1 study\..* omit 1 outcome that we judged only in part/,
+    /\nFigure \d summarises the judgements.* omit 1 outcome that we judged only in part/,
   );
   assert.match(textOf(manuscript, 'judgements'), /\nS1 n\.d\. \[2\] \| Pain \| High \| Not judged/);
 });

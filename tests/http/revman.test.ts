@@ -107,9 +107,9 @@ test('a total that does not follow from its rows is named', async () => {
   );
 });
 
-for (const [name, totalsOf, overallCount, count] of [
-  ['sore-throat.rm5', totalsOfRevMan5, 20, 41],
-  ['amyloid-data-package.zip', totalsOfPackage, 77, 276],
+for (const [name, totalsOf, overallCount, count, doubtCount] of [
+  ['sore-throat.rm5', totalsOfRevMan5, 20, 41, 0],
+  ['amyloid-data-package.zip', totalsOfPackage, 77, 276, 9],
 ] as const) {
   const { path, skip } = testData(`reviews/${name}`);
   test(`every total and subtotal of ${name} comes out as published`, { skip }, async () => {
@@ -122,5 +122,6 @@ for (const [name, totalsOf, overallCount, count] of [
     );
     assert.deepEqual(differences(stored, published, 1e-5), []);
     assert.deepEqual([report.totalsCompared, report.totalsDiffering], [count, 0]);
+    assert.equal(report.doubtCount ?? 0, doubtCount, 'analyses of a scale to which the file gives both directions');
   });
 }

@@ -222,7 +222,7 @@ test('the main analyses of a published review are the six of its own table', { s
   assert.doesNotMatch(textOf(parts.paper, 'synthesis'), /\(analys/, 'the six share their methods');
   assert.match(textOf(parts.paper, 'reporting-bias'), /Say whether any study measured an outcome without reporting it/);
   assert.match(textOf(parts.paper, 'reporting-bias-methods'), /^We examined small-study effects/);
-  assert.match(textOf(parts.paper, 'characteristics'), /The years of publication ranged from 1950 to 2003\./);
+  assert.doesNotMatch(JSON.stringify(parts.paper), /years of publication|described in \d|was judged for \d/);
   assert.match(
     textOf(parts.paper, 'further-subgroup'),
     /blinded studies \| 3, plus 1 result without an estimate \| 677 \| 0\.82 \(0\.54 to 1\.23\)/,

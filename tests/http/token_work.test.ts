@@ -35,13 +35,17 @@ test('a vote by a token is in no count of reviewers and in no kappa, and shows o
   const ben = await review.member('reviewer');
   await body(screening.decide(script, first, 'include'));
   assert.doesNotMatch(await section(review, 'selection'), /token/);
+  const agreement = () => body(review.admin.get(`${review.path}/profiles/${screening.profile}/agreement`));
+  assert.equal((await agreement()).tokenVotes, undefined);
 
   await body(screening.decide(ben, first, 'include'));
   assert.match(await section(review, 'selection'), /personal token \(n = 1\)\. Say who or what did that work/);
-  assert.doesNotMatch(await section(review, 'selection'), /two reviewers|kappa|no decision is final/);
+  assert.doesNotMatch(await section(review, 'selection'), /two reviewers|kappa|no decision is final|On some/);
 
   for (const person of [ada, ben]) await body(screening.decide(person, second, 'include'));
   assert.match(await section(review, 'selection'), /by two reviewers \(1 \w+\).*token \(n = 1\).*independently \(1 /);
+  const { items, tokenVotes } = await agreement();
+  assert.deepEqual([items, tokenVotes], [2, 1]);
 });
 
 test('an adjudication by a token is not called a person’s', async () => {
@@ -79,6 +83,8 @@ test('final answers that a token sent are not called a person’s', async () => 
   await reconcile(script, taskPath(review), choose({ randomised: false }));
   assert.match(await section(review, 'collection'), /two reviewers.*sent answers with a personal token \(n = 1\)/s);
   assert.doesNotMatch(await section(review, 'collection'), /settled|resolved/);
+  const { text } = await review.admin.get(`${review.path}/exports/methods.txt`);
+  assert.match(text, /was filled in by two reviewers \(n = 1\)/);
 });
 
 test('a change request is marked by how its author sent it, and not by its approval', async () => {

@@ -14,6 +14,7 @@ struct evd_agreement_table {
     struct evd_rating_table ratings;
     evd_uuid last_study; /* that added ratings, and in which comparison */
     uint64_t last_comparison;
+    int64_t token_votes;
 };
 
 /* In call->parts.state. */

@@ -14,7 +14,10 @@ static void count_study(struct evd_call *call, const struct evd_profile *profile
                         const struct evd_decision *const *votes, size_t vote_count) {
     struct evd_rating *ratings;
     size_t count = evd_vote_ratings_read(call, profile, votes, vote_count, &ratings, NULL);
-    evd_rating_table_add(&evd_agreement_table(call, table_name)->ratings, ratings, count);
+    struct evd_agreement_table *table = evd_agreement_table(call, table_name);
+    evd_rating_table_add(&table->ratings, ratings, count);
+    for (size_t i = 0; count > 1 && i < count; i++) /* a single vote is in no statistic, and may be hidden */
+        table->token_votes += ratings[i].with_token;
 }
 
 struct votes {
@@ -51,6 +54,7 @@ static void votes_read(struct evd_call *call) {
 static void votes_derive(struct evd_call *call) {
     if (evd_agreement_continues(call)) return;
     struct evd_agreement_view view = evd_agreement_show(call, table_name);
+    view.token_votes = evd_agreement_table(call, table_name)->token_votes;
     evd_call_receipt(call, &evd_type_agreement_view, &view);
 }
 

@@ -104,6 +104,7 @@ types:
       percentAgreement: The mean share of agreeing pairs per item, from 0 to 100.
       fleissKappa: Fleiss' kappa.
       pairs: Reviewers who have items in common.
+      tokenVotes: In screening, the votes in these statistics that were sent with a personal token. Absent if there are none.
   pair_agreement:
     description: Agreement between two reviewers.
     members: {first: One reviewer., second: The other., items: Rated by both., agreed: Rated equally., percentAgreement: From 0 to 100., cohenKappa: Null when undefined., cells: "The contingency table of votes, choices or booleans, without empty cells."}

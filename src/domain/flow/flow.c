@@ -4,6 +4,7 @@
 #include "domain/flow/flow_tally.h"
 #include "evidenced/base/array.h"
 #include "evidenced/base/sha256.h"
+#include "evidenced/domain/overview/checklist.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/domain/studies/origin.h"
@@ -242,6 +243,7 @@ void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_opera
     if (operation->report == NULL) add_unlisted(tally, source, duplicate, operation->matched);
     if (source->is_ignored || !operation->is_partly_undone) return;
     source->imported = operation->added + (operation->report == NULL ? 0 : operation->matched);
+    source->import = operation->base.id;
     source->next_stopped = tally->stopped;
     tally->stopped = source;
 }
@@ -330,6 +332,15 @@ static bool is_found_again(const struct counted_study *study) {
            (study->representative[DATABASES] != NULL || study->past != 0);
 }
 
+/* A digest of the studies that are kept under a source's name. Unlike the name, it outlasts a rename. */
+static evd_uuid *kept_studies(struct evd_flow_tally *tally, struct evd_text label) {
+    const evd_uuid key = evd_uuid_derive("source", &label, 1);
+    if (tally->kept_studies.arena == NULL) evd_uuid_map_init(&tally->kept_studies, tally->arena, MAX_WARNINGS);
+    if (evd_uuid_map_get(&tally->kept_studies, key) == NULL)
+        evd_uuid_map_put(&tally->kept_studies, key, EVD_NEW(tally->arena, evd_uuid));
+    return evd_uuid_map_get(&tally->kept_studies, key);
+}
+
 /* One record of a study and its aliases goes on, from a database or register if possible. The rest are duplicates. */
 static void add_primary(struct evd_flow_tally *tally, struct counted_study *study) {
     if (is_found_again(study)) {
@@ -338,8 +349,11 @@ static void add_primary(struct evd_flow_tally *tally, struct counted_study *stud
     }
     if (study->representative[DATABASES] == NULL && study->representative[OTHER_METHODS] == NULL) {
         evd_tally_add_record(tally, study, study->source);
-        if (study->source->is_undone && study->past == 0)
-            part_of(&tally->kept, evd_flow_label(study->source->name), tally->arena)->n++;
+        if (study->source->is_undone && study->past == 0) {
+            const struct evd_text label = evd_flow_label(study->source->name);
+            part_of(&tally->kept, label, tally->arena)->n++;
+            evd_checklist_add_id(kept_studies(tally, label), study->id);
+        }
         tally->previous.reopened += study->past != 0;
         if (study->past != 0 && study->result.key == EVD_FLOW_INCLUDED)
             evd_tally_add_name(&tally->previous.reincluded, study, tally->arena);
@@ -457,20 +471,24 @@ static void check_undone(struct evd_flow_tally *tally) {
     for (const struct source *source = tally->stopped; source != NULL; source = source->next_stopped) {
         if (source->records >= source->imported || tally->warning_count == MAX_WARNINGS) continue;
         const struct evd_text name = evd_flow_label(source->name);
-        evd_tally_warn(
-            tally, (struct evd_flow_concern){.cause = "undoStopped", .numbers = {source->records, source->imported}},
-            evd_text_print(tally->arena,
-                           "The undo of an import was stopped, so “" EVD_TEXT_FMT
-                           "” counts only %lld of that import's %lld records. Undo it again. If the "
-                           "search belongs in the review, then import the file again.",
-                           EVD_TEXT_ARG(name), (long long)source->records, (long long)source->imported));
+        evd_tally_warn(tally,
+                       (struct evd_flow_concern){.cause = "undoStopped",
+                                                 .subject = source->import,
+                                                 .numbers = {source->records, source->imported}},
+                       evd_text_print(tally->arena,
+                                      "The undo of an import was stopped, so “" EVD_TEXT_FMT
+                                      "” counts only %lld of that import's %lld records. Undo it again. If the "
+                                      "search belongs in the review, then import the file again.",
+                                      EVD_TEXT_ARG(name), (long long)source->records, (long long)source->imported));
     }
     if (kept->parts.count > 1) qsort(kept->parts.items, kept->parts.count, sizeof *kept->parts.items, largest_first);
     for (size_t i = 0; i < kept->parts.count && tally->warning_count < MAX_WARNINGS; i++)
         evd_tally_warn(
             tally,
-            (struct evd_flow_concern){
-                .kind = EVD_WARNS_OF_KEPT_RECORDS, .cause = "keptRecords", .numbers = {kept->parts.items[i].n}},
+            (struct evd_flow_concern){.kind = EVD_WARNS_OF_KEPT_RECORDS,
+                                      .cause = "keptRecords",
+                                      .subject = *kept_studies(tally, kept->parts.items[i].label),
+                                      .numbers = {kept->parts.items[i].n}},
             evd_text_print(tally->arena,
                            "Records that were kept when their import was undone still count under “" EVD_TEXT_FMT
                            "”: %lld. That may not be all that the search found. Import the file "

@@ -17,7 +17,8 @@ struct source {
     bool is_ignored; /* an update or an undone import: counts only for studies without another record */
     bool is_undone;
     int64_t records;  /* those that are counted with a study */
-    int64_t imported; /* this and the next: only if its undo was stopped */
+    int64_t imported; /* this and the rest: only if its undo was stopped */
+    evd_uuid import;
     struct source *next_stopped;
 };
 
@@ -65,8 +66,9 @@ struct evd_flow_tally {
     struct counted_study *studies;
     size_t study_count;
     bool is_importing;
-    struct evd_flow_count kept; /* in its parts: the records of undone imports that are counted, by source */
-    struct source *stopped;     /* the imports whose undo was stopped */
+    struct evd_flow_count kept;       /* in its parts: the records of undone imports that are counted, by source */
+    struct evd_uuid_map kept_studies; /* evd_uuid by source name */
+    struct source *stopped;           /* the imports whose undo was stopped */
     struct {
         const struct evd_flow_report *report; /* NULL: this is no update */
         struct evd_label_register *labels;    /* with those that it printed */

@@ -147,15 +147,20 @@ void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_cas
     evd_uuid_map_put(&checklist->named, observed.study, finding);
 }
 
+/* Findings with one key each take in their old id, because their order would pass a dismissal from one to another. */
 void evd_checklist_finish(struct evd_checklist *checklist) {
-    struct evd_uuid_map taken;
-    evd_uuid_map_init(&taken, checklist->by_key.arena, EXPECTED_FINDINGS);
+    struct evd_uuid_map firsts;
+    evd_uuid_map_init(&firsts, checklist->by_key.arena, EXPECTED_FINDINGS);
     for (size_t kind = 0; kind < EVD_CHECKLIST_KINDS; kind++)
         for (size_t i = 0; i < checklist->counts[kind]; i++) {
-            evd_uuid *key = &checklist->findings[kind][i]->ids.key;
-            while (evd_uuid_map_get(&taken, *key) != NULL)
-                evd_checklist_add_fact(key, EVD_TEXT("another"));
-            evd_uuid_map_put(&taken, *key, key);
+            struct evd_finding_ids *ids = &checklist->findings[kind][i]->ids;
+            struct evd_finding_ids *first = evd_uuid_map_get(&firsts, ids->key);
+            if (first == NULL) {
+                evd_uuid_map_put(&firsts, ids->key, ids);
+                continue;
+            }
+            if (evd_uuid_equal(first->key, ids->key)) evd_checklist_add_id(&first->key, first->old_id);
+            evd_checklist_add_id(&ids->key, ids->old_id);
         }
 }
 

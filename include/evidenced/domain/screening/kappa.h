@@ -23,6 +23,7 @@ size_t evd_submissions_select(struct evd_submission *submissions, size_t count, 
 struct evd_rating {
     evd_uuid rater, category;
     struct evd_text name; /* of the category; without one, it gets no cell */
+    bool with_token;      /* a vote that was sent with a personal token */
 };
 
 /* A cell of two raters' contingency table. */

@@ -26,6 +26,7 @@ struct evd_obstacle {
     struct evd_text detail;
     struct evd_term *names; /* the arms, times or units that the definition lacks */
     size_t name_count;
+    evd_uuid subjects; /* a digest of the keys of the arms or results that lack an answer */
 };
 
 /** Adds to its names and its detail, once, and only the first dozen. */

@@ -174,6 +174,8 @@ static struct evd_obstacle reporting_arms(const struct search *search, enum evd_
             name = evd_names_join(name, ", ", result->description, arena);
         }
         evd_obstacle_add_name(&arms, evd_term_of(name, arena), arena);
+        evd_checklist_add_id(&arms.subjects,
+                             arm == NULL || restrictions->are_of_results ? result->key : arm->identity.key);
     }
     return arms;
 }

@@ -120,10 +120,10 @@ static struct evd_analysis_study add_study(struct run *run, const struct evd_stu
     }
     const struct evd_study_parts parts = evd_study_parts_of(&run->rules, study, found, &view);
     if (found.unanswered.name_count > 0)
-        evd_analysis_study_warn(
-            &view, "unansweredArms", evd_made_id("arms", study->id, evd_uuid_nil(), found.unanswered.name_count),
-            "Left out for lack of an answer by which this analysis is restricted:", found.unanswered.detail,
-            run->rules.arena);
+        evd_analysis_study_warn(&view, "unansweredArms",
+                                evd_made_id("arms", study->id, found.unanswered.subjects, found.unanswered.name_count),
+                                "Left out for lack of an answer by which this analysis is restricted:",
+                                found.unanswered.detail, run->rules.arena);
     const struct evd_study_exclusion *exclusion = evd_uuid_map_get(&run->exclusions, study->id);
     if (exclusion != NULL) view.excluded_reports = exclusion->reports;
     if (parts.count == 0) return view;
@@ -435,7 +435,8 @@ static struct warning warning_of(const struct run *run) {
             "notRefitted",
             EVD_TEXT("The total is not repeated with other correlations, because its studies have so many rows. "
                      "To try one, change the analysis's correlation.")};
-    return (struct warning){"similarTimes", evd_analysis_rows_similar_times(&run->rows)};
+    return (struct warning){"similarTimes",
+                            evd_analysis_rows_similar_times(&run->rows, &run->pooling->view.warning_subjects)};
 }
 
 static struct evd_text subgroup_heading(const struct run *run) {

@@ -1,6 +1,7 @@
 #include "synthesis/domain/analysis/rows.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/list.h"
 #include "synthesis/domain/selection/samples.h"
 
@@ -396,7 +397,7 @@ void evd_analysis_rows_mark_unstated_doses(struct evd_analysis_rows *rows) {
     }
 }
 
-struct evd_text evd_analysis_rows_similar_times(const struct evd_analysis_rows *rows) {
+struct evd_text evd_analysis_rows_similar_times(const struct evd_analysis_rows *rows, evd_uuid *subjects) {
     if (rows->rules->definition->subgroups_within.value != EVD_WITHIN_TIME) return (struct evd_text){0};
     for (size_t i = 0; i < rows->subgroup_count; i++)
         for (size_t j = i + 1; j < rows->subgroup_count; j++) {
@@ -405,12 +406,13 @@ struct evd_text evd_analysis_rows_similar_times(const struct evd_analysis_rows *
                 !(fabs(a->size - b->size) < EVD_NEAR_TIME * fmax(a->size, b->size)))
                 continue;
             const struct evd_text first = evd_text_cut(a->term.name, 80), second = evd_text_cut(b->term.name, 80);
-            if (evd_follow_up_of(first).unit_days != evd_follow_up_of(second).unit_days)
-                return evd_text_print(
-                    rows->rules->arena,
-                    "“" EVD_TEXT_FMT "” and “" EVD_TEXT_FMT
-                    "” are separate subgroups. Sort them as one time, or list them to keep them apart.",
-                    EVD_TEXT_ARG(first), EVD_TEXT_ARG(second));
+            if (evd_follow_up_of(first).unit_days == evd_follow_up_of(second).unit_days) continue;
+            evd_checklist_add_id(subjects, a->term.key);
+            evd_checklist_add_id(subjects, b->term.key);
+            return evd_text_print(rows->rules->arena,
+                                  "“" EVD_TEXT_FMT "” and “" EVD_TEXT_FMT
+                                  "” are separate subgroups. Sort them as one time, or list them to keep them apart.",
+                                  EVD_TEXT_ARG(first), EVD_TEXT_ARG(second));
         }
     return (struct evd_text){0};
 }

@@ -38,8 +38,9 @@ void evd_analysis_rows_add(struct evd_analysis_rows *rows, const struct evd_stud
 /** Takes "Drug" out of the test between subgroups by arm if another is "Drug 10 mg". Call it after the last study. */
 void evd_analysis_rows_mark_unstated_doses(struct evd_analysis_rows *rows);
 
-/** A warning if two unlisted subgroups are nearly one time, as 12 weeks and 3 months are. Otherwise empty. */
-struct evd_text evd_analysis_rows_similar_times(const struct evd_analysis_rows *rows);
+/** A warning if two unlisted subgroups are nearly one time, as 12 weeks and 3 months are. Otherwise empty.
+ * Adds the two to `subjects`. */
+struct evd_text evd_analysis_rows_similar_times(const struct evd_analysis_rows *rows, evd_uuid *subjects);
 
 /** The listed ones first, then by time, dose or risk, and the unstated last. */
 struct evd_texts evd_analysis_rows_subgroup_order(const struct evd_analysis_rows *rows);

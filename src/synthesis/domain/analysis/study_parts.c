@@ -1,5 +1,6 @@
 #include "synthesis/domain/analysis/study_parts.h"
 
+#include "evidenced/domain/overview/checklist.h"
 #include "synthesis/domain/conversion/candidates.h"
 #include "synthesis/domain/selection/placement.h"
 
@@ -168,7 +169,10 @@ static void note_stale_choice(const struct division *division) {
     const struct evd_analysis_choice *choice = evd_analysis_choice_of(division->rules->definition, division->study->id);
     for (size_t i = 0; choice != NULL && i < choice->results.count; i++)
         if (!has_chosen(&division->parts, choice, i, division->rules->arena))
-            evd_analysis_study_warn(division->view, "staleChoice", evd_uuid_nil(),
+            evd_analysis_study_warn(division->view, "staleChoice",
+                                    i < choice->ids.count && !evd_uuid_is_nil(choice->ids.items[i].id)
+                                        ? choice->ids.items[i].id
+                                        : evd_checklist_fact(choice->results.items[i]),
                                     "The result that was chosen no longer applies:", choice->results.items[i],
                                     division->rules->arena);
 }

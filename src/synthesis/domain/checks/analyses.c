@@ -29,8 +29,10 @@ static void check_result(struct evd_checks *checks, size_t at, const struct evd_
     if (result->lacks_direction) ask_direction(checks, result->analysis, name);
     if (result->warning.size_bytes > 0)
         note(checks, result->analysis, name,
-             (struct evd_checklist_case){
-                 .kind = EVD_CHECKLIST_ANALYSIS, .cause = result->warning_cause, .detail = result->warning});
+             (struct evd_checklist_case){.kind = EVD_CHECKLIST_ANALYSIS,
+                                         .cause = result->warning_cause,
+                                         .subjects = result->warning_subjects,
+                                         .detail = result->warning});
     for (size_t i = 0; i < result->studies.count; i++) {
         const struct evd_analysis_study *study = &result->studies.items[i];
         /* Missing gold has a finding of its own, which every analysis would repeat. */

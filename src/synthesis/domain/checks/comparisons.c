@@ -15,7 +15,8 @@ enum list { TREATMENTS, COMPARATORS, SCALES, UNDIRECTED, LOWER, HIGHER, CONTRADI
 
 struct name {
     struct evd_text text;
-    evd_uuid study; /* the first that has it */
+    evd_uuid study;   /* the first that has it */
+    evd_uuid subject; /* a scale, or the lowest key of that study's arms with the name, which no rename moves */
     struct name *next;
 };
 
@@ -61,29 +62,33 @@ static evd_uuid key_of(const struct addition *to, enum list list, struct evd_tex
                        list);
 }
 
-static void add_name(const struct addition *to, enum list list, struct evd_text text) {
+static void add_name(const struct addition *to, enum list list, struct evd_text text, evd_uuid subject) {
     if (text.size_bytes == 0) return;
     const evd_uuid key = key_of(to, list, text);
-    if (evd_uuid_map_get(to->by_key, key) != NULL) return;
+    struct name *name = evd_uuid_map_get(to->by_key, key);
+    if (name != NULL && evd_uuid_equal(name->study, to->study) && evd_uuid_compare(subject, name->subject) < 0)
+        name->subject = subject;
+    if (name != NULL) return;
     struct names *names = &to->outcome->lists[list];
-    struct name *name = EVD_NEW(to->checks->arena, struct name);
-    *name = (struct name){.text = kept(to->checks, text), .study = to->study};
+    name = EVD_NEW(to->checks->arena, struct name);
+    *name = (struct name){.text = kept(to->checks, text), .study = to->study, .subject = subject};
     evd_uuid_map_put(to->by_key, key, name);
     *(names->count++ == 0 ? &names->first : &names->last->next) = name;
     names->last = name;
 }
 
 static void add_direction(const struct addition *to, const struct evd_compared_effect *effect) {
-    if (effect->has_scale) add_name(to, SCALES, effect->scale);
-    if (effect->has_scale && !effect->has_direction) add_name(to, UNDIRECTED, effect->scale);
+    const evd_uuid scale = evd_result_name_id(EVD_MEASURE_SCALE, effect->scale, to->checks->scratch);
+    if (effect->has_scale) add_name(to, SCALES, effect->scale, scale);
+    if (effect->has_scale && !effect->has_direction) add_name(to, UNDIRECTED, effect->scale, scale);
     if (!effect->has_direction) return;
-    add_name(to, effect->is_lower_better ? LOWER : HIGHER, effect->scale);
+    add_name(to, effect->is_lower_better ? LOWER : HIGHER, effect->scale, scale);
     if (evd_uuid_map_get(to->by_key, key_of(to, effect->is_lower_better ? HIGHER : LOWER, effect->scale)) != NULL)
-        add_name(to, CONTRADICTED, effect->scale);
+        add_name(to, CONTRADICTED, effect->scale, scale);
 }
 
-struct evd_compared_effect evd_compared_effect_of(const struct evd_effect *effect, struct evd_arena *arena,
-                                                  struct evd_arena *scratch) {
+struct evd_compared_effect evd_compared_effect_of(const struct evd_elements *elements, const struct evd_effect *effect,
+                                                  struct evd_arena *arena, struct evd_arena *scratch) {
     const struct evd_result *result = effect->treatment;
     const struct evd_text scale = evd_result_reported(result, EVD_MEASURE_SCALE),
                           direction = evd_result_reported(result, EVD_MEASURE_DIRECTION);
@@ -102,6 +107,10 @@ struct evd_compared_effect evd_compared_effect_of(const struct evd_effect *effec
         compared.treatment = evd_text_copy(arena, result->subject.arm);
         compared.comparator = evd_text_copy(arena, evd_result_reported(result, EVD_MEASURE_COMPARATOR));
     }
+    const struct evd_text other = effect->control != NULL ? effect->control->subject.arm : compared.comparator;
+    compared.treatment_key =
+        evd_subject_key(elements, &(struct evd_result_subject){.arm = result->subject.arm}, scratch);
+    compared.comparator_key = evd_subject_key(elements, &(struct evd_result_subject){.arm = other}, scratch);
     return compared;
 }
 
@@ -112,8 +121,8 @@ void evd_comparison_checks_add(struct evd_comparison_checks *comparisons, struct
                                 .outcome = outcome_of(comparisons, checks, effect->outcome),
                                 .study = study};
     add_direction(&to, effect);
-    add_name(&to, TREATMENTS, effect->treatment);
-    add_name(&to, COMPARATORS, effect->comparator);
+    add_name(&to, TREATMENTS, effect->treatment, effect->treatment_key);
+    add_name(&to, COMPARATORS, effect->comparator, effect->comparator_key);
 }
 
 /* The finding names one study for each name. `headings` has NULL for a list that is in order. */
@@ -126,11 +135,10 @@ static void report(struct evd_checks *checks, struct evd_checklist_case observed
     evd_buffer_add_text(&detail, outcome->name);
     for (size_t i = 0; i < LISTS; i++) {
         if (headings[i] == NULL || outcome->lists[i].count == 0) continue;
-        evd_checklist_add_id(&observed.subjects,
-                             evd_made_id("names", evd_uuid_nil(), evd_uuid_nil(), outcome->lists[i].count * LISTS + i));
         evd_buffer_print(&detail, ". %s: ", headings[i]);
         for (const struct name *name = outcome->lists[i].first; name != NULL; name = name->next) {
             evd_buffer_print(&detail, "%s%s", name->text.bytes, name->next == NULL ? "" : "; ");
+            evd_checklist_add_id(&observed.subjects, evd_made_id("name", name->subject, evd_uuid_nil(), i));
             if (studies.count < EVD_MOST_NAMED_STUDIES && !evd_uuids_contain(studies, name->study))
                 ids[studies.count++] = name->study;
         }

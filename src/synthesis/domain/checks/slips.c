@@ -298,15 +298,20 @@ void evd_slip_checks_append(struct evd_slip_checks *slips, struct evd_checks *ch
     slips->count += count;
 }
 
-/* Marks the later rows of the first one's study that have its numbers and its hint. Returns how many there are. */
+/* Marks the later rows of the first one's study that have its numbers and its hint. Returns how many there are.
+ * Their order follows their names, so the first one's key becomes that of them all. */
 static size_t mark_repeats(struct evd_slip_row **rows, size_t count) {
     size_t repeats = 0;
+    evd_uuid key = evd_uuid_nil();
+    evd_checklist_add_id(&key, rows[0]->key);
     for (size_t i = 1; rows[0]->may_repeat && i < count && evd_uuid_equal(rows[i]->study, rows[0]->study); i++) {
         if (rows[i]->numbers.hint != rows[0]->numbers.hint || !evd_text_equal(rows[i]->results, rows[0]->results))
             continue;
         rows[i]->is_repeat = true;
+        evd_checklist_add_id(&key, rows[i]->key);
         repeats++;
     }
+    rows[0]->key = key;
     return repeats;
 }
 

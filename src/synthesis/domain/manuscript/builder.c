@@ -231,6 +231,9 @@ void evd_builder_gap_at(struct evd_builder *builder, enum evd_gap_place place, e
 }
 
 void evd_builder_refer(struct evd_builder *builder, const char *id) {
+    if (builder->plain.size_bytes == 0 && builder->runs.items != NULL && *builder->runs.count > 0 &&
+        (*builder->runs.items)[*builder->runs.count - 1].kind.value == EVD_RUN_GAP)
+        evd_builder_text(builder, EVD_TEXT(" "));
     add_run(builder, EVD_RUN_CROSS_REFERENCE, EVD_TEXT(""))->target = evd_text_copy(builder->arena, evd_text_from(id));
 }
 
@@ -270,11 +273,6 @@ void evd_builder_add_source(struct evd_builder *builder, struct evd_manuscript_r
     *kept = report;
     kept->number = 0;
     evd_uuid_map_put(&builder->sources, report.study, kept);
-}
-
-int64_t evd_builder_source_year(const struct evd_builder *builder, evd_uuid study) {
-    const struct evd_manuscript_reference *source = evd_uuid_map_get(&builder->sources, study);
-    return source == NULL || source->fields == NULL ? 0 : source->fields->year;
 }
 
 void evd_builder_cite_study(struct evd_builder *builder, evd_uuid study) {

@@ -55,10 +55,11 @@ void evd_meta_add_departures(const struct evd_meta_report *report, struct evd_se
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     bool is_pooled = survey.has_total || survey.has_subtotal;
     bool is_revman = result->settings.conventions == EVD_META_REVMAN_5;
-    /* RevMan 5 has no model with levels. */
-    const bool is_nested = evd_meta_model_info(result->settings.model)->is_nested;
+    /* RevMan 5 has neither levels, nor REML, nor Hartung-Knapp. */
+    const struct evd_meta_model_info *model = evd_meta_model_info(result->settings.model);
+    const bool is_beyond = model->is_nested || model->is_reml || survey.has_hartung_knapp;
     evd_meta_add_if(is_revman && result->row_count > 0,
-                    is_nested ? "The effect of each row follows the conventions of RevMan 5."
+                    is_beyond ? "The effect of each row follows the conventions of RevMan 5."
                               : "Calculations follow the conventions of RevMan 5.",
                     out);
     evd_meta_say_if(report, is_pooled && result->is_model_replaced,

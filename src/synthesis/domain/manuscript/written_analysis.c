@@ -186,6 +186,8 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
                                                        side_of(report, true, scratch)));
     if (report->intervention.size_bytes == 0 || report->comparator.size_bytes == 0) return;
     written->sides = keep(keeping, evd_comparison_name(report->intervention, report->comparator, scratch));
+    written->has_default_sides = evd_name_is_default_intervention(report->intervention) &&
+                                 evd_text_equal_ignoring_case(report->comparator, EVD_TEXT("Control"));
     written->title_has_sides = evd_meta_title_states_sides(report, scratch);
 }
 

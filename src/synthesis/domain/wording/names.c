@@ -53,6 +53,17 @@ bool evd_comparison_is_unnamed(struct evd_text intervention, struct evd_text com
            evd_text_equal(comparator, EVD_TEXT("Unnamed control"));
 }
 
+bool evd_name_is_default_intervention(struct evd_text name) {
+    static const char *const defaults[] = {"Experimental", "Treatment", "Intervention"};
+    for (size_t i = 0; i < EVD_COUNT_OF(defaults); i++) {
+        const struct evd_text start = evd_text_cut(name, strlen(defaults[i]));
+        if (!evd_text_equal_ignoring_case(start, evd_text_from(defaults[i]))) continue;
+        const struct evd_text rest = {name.bytes + start.size_bytes, name.size_bytes - start.size_bytes};
+        return rest.size_bytes == 0 || evd_text_starts_with(rest, EVD_TEXT(" (comparison "));
+    }
+    return name.size_bytes == 0;
+}
+
 bool evd_name_is_absence_of(struct evd_text comparator, struct evd_text intervention) {
     const struct evd_text no = EVD_TEXT("no ");
     return comparator.size_bytes > no.size_bytes &&
@@ -182,6 +193,12 @@ bool evd_name_is_pair(const char *name) {
 
 struct evd_text evd_name_as_phrase(struct evd_text name, struct evd_arena *arena) {
     const char *shown = evd_meta_name(evd_name_without_stop(name), "", arena);
+    size_t spaces = 0;
+    for (const char *at = shown; *at != '\0'; at++) {
+        if (*at != ' ') continue;
+        if (++spaces == 4 || (at > shown && strchr(".,:;", at[-1]) != NULL) || strchr("([-", at[1]) != NULL)
+            return EVD_TEXT("");
+    }
     const size_t word_bytes = strcspn(shown, " -,");
     if (word_bytes < 2 || strspn(shown + 1, "abcdefghijklmnopqrstuvwxyz") < word_bytes - 1) return evd_text_from(shown);
     return evd_text_print(arena, "%c%s", evd_ascii_lower(shown[0]), shown + 1);

@@ -434,7 +434,7 @@ static struct evd_text title_of(const struct conversion *conversion, struct evd_
     struct evd_revman_builder *builder = conversion->builder;
     const struct evd_text number = conversion->given->number, group = conversion->given->comparison;
     const bool names_arms = (contains(group, " versus ") || contains(group, " vs")) &&
-                            !evd_revman_is_default_intervention(conversion->analysis.intervention) &&
+                            !evd_name_is_default_intervention(conversion->analysis.intervention) &&
                             !contains(group, "sensitivity") && !contains(group, "subgroup");
     const bool fits = number.size_bytes + name.size_bytes + group.size_bytes <= EVD_REVMAN_NAME_BYTES;
     if (group.size_bytes > 0 && !names_arms && fits)

@@ -7,16 +7,12 @@
 
 static const char PLACEHOLDER[] = "[Not identical]"; /* RevMan Web's, where a comparison's analyses differ */
 
-bool evd_revman_is_default_intervention(struct evd_text label) {
-    return is_listed(head(label, find(label, " (comparison ")), "|Experimental|Treatment|Intervention");
-}
-
 static bool is_default_comparator(struct evd_text label) {
     return is_listed(label, "|Control|Comparator");
 }
 
 bool evd_revman_are_default_arms(const struct evd_text groups[2]) {
-    return evd_revman_is_default_intervention(groups[0]) && is_default_comparator(groups[1]);
+    return evd_name_is_default_intervention(groups[0]) && is_default_comparator(groups[1]);
 }
 
 /* "Sensitivity analysis: zinc versus placebo: adults" names two arms. A title that starts with the control does not. */
@@ -52,7 +48,7 @@ static const struct evd_revman_arms *shared_labels(const struct evd_revman_arms 
     struct evd_text titled[2];
     size_t named = 0;
     for (const struct evd_revman_arms *each = all; each < all + count; each++) {
-        if (evd_revman_is_default_intervention(each->intervention)) continue;
+        if (evd_name_is_default_intervention(each->intervention)) continue;
         if (named++ == 0) shared = each;
         if (!evd_text_equal_ignoring_case(each->intervention, shared->intervention) ||
             !evd_text_equal_ignoring_case(each->comparator, shared->comparator))
@@ -66,7 +62,7 @@ static const struct evd_revman_arms *shared_labels(const struct evd_revman_arms 
 static void replace_defaults(struct evd_revman_arms *arms, const struct evd_revman_arms *shared,
                              struct evd_text title) {
     struct evd_text titled[2];
-    if (!evd_revman_is_default_intervention(arms->intervention)) return;
+    if (!evd_name_is_default_intervention(arms->intervention)) return;
     const bool is_default = is_default_comparator(arms->comparator);
     if (shared != NULL && (is_default || evd_text_equal_ignoring_case(arms->comparator, shared->comparator))) {
         arms->intervention = shared->intervention;
@@ -101,7 +97,7 @@ static void remember_name(struct evd_revman_builder *builder, const struct evd_r
 static void separate_default(struct evd_revman_builder *builder, const struct evd_revman_analysis *const *analyses,
                              struct evd_revman_arms *all, size_t count) {
     size_t first = 0;
-    while (first < count && !evd_revman_is_default_intervention(all[first].intervention))
+    while (first < count && !evd_name_is_default_intervention(all[first].intervention))
         first++;
     if (first == count) return;
     const struct evd_text label = all[first].intervention;

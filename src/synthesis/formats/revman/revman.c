@@ -83,6 +83,7 @@ bool evd_revman_read(const struct evd_review_file *file, struct evd_arena *arena
     *ret_review = evd_revman_builder_finish(&builder);
     evd_imported_outcomes_share(ret_review, arena);
     if (!source->is_zip && evd_revman_is_table(file->content)) take_directions(file, ret_review);
+    evd_revman_ask_about_opposed(file, ret_review, arena);
     remove_settled_notes(&builder, ret_review);
     for (size_t i = 0; file->states_events && i < ret_review->outcome_count; i++)
         ret_review->outcomes[i].event = evd_revman_event(&ret_review->outcomes[i]);

@@ -10,6 +10,7 @@
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/synthesis/domain/imported/names.h"
 #include "evidenced/synthesis/domain/imported/review.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 #include "formats/input/source.h"
 
 enum {
@@ -18,6 +19,8 @@ enum {
     EVD_REVMAN_OMISSIONS = 10000,
     EVD_REVMAN_NAME_BYTES = EVD_LIMIT_NAME_BYTES - 40 /* leaves room for what makes a name distinct */
 };
+
+struct evd_review_file;
 
 /* The arms of one row, as indexes into its study's. */
 struct evd_revman_pair {
@@ -184,7 +187,6 @@ struct evd_revman_arms {
  */
 const struct evd_revman_arms *evd_revman_arms_of(struct evd_revman_builder *builder,
                                                  const struct evd_revman_analysis *const *analyses, size_t count);
-bool evd_revman_is_default_intervention(struct evd_text label);
 bool evd_revman_are_default_arms(const struct evd_text groups[2]);
 
 /** The direction that the labels under a plot state, or 0. In direction.c. */
@@ -198,6 +200,10 @@ bool evd_revman_correct_groups(struct evd_text groups[2], struct evd_arena *aren
 
 /** What that direction says of the event of a count, a rate or a hazard. 0 for any other outcome. */
 enum evd_event_value evd_revman_event(const struct evd_imported_outcome *outcome);
+
+/** Sets the review's questions: a doubt for each analysis whose scale has the opposite direction in another. */
+void evd_revman_ask_about_opposed(const struct evd_review_file *file, struct evd_imported_review *review,
+                                  struct evd_arena *arena);
 
 /* The three formats. */
 

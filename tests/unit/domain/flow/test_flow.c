@@ -190,7 +190,9 @@ START_TEST(warnings_about_many_undone_imports_fit_a_stored_flow) {
         evd_flow_add_study(tally, &(struct evd_study){.base.id = {{id}}, .imported_by = {{id}}},
                            (struct evd_flow_result){.key = EVD_FLOW_INCLUDED});
     }
-    ck_assert_uint_eq(evd_flow_finish(tally, &(struct evd_flow_rules){0}, &entries)->warnings.count, 18);
+    const struct evd_flow *flow = evd_flow_finish(tally, &(struct evd_flow_rules){0}, &entries);
+    ck_assert_uint_eq(flow->warnings.count, 18);
+    ck_assert(!evd_uuid_equal(flow->warning_keys[16].subjects, flow->warning_keys[17].subjects));
     evd_arena_done(&arena);
 }
 END_TEST

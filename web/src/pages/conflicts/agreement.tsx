@@ -5,6 +5,7 @@ import { fixed } from '../../rules/rounding';
 import { Card, Empty, Loaded, Page, Table, Totals } from '../../ui/layout';
 import { useRead, useGet } from '../../api/query';
 import { DisclosuresCard } from '../../components/blinding/disclosures-card';
+import { TokenVotesNote } from '../../components/blinding/token-votes-note';
 import { nameOf, useMembers } from '../../components/members/members';
 
 const kappa = (value: string | null) => (value === null ? 'Undefined' : fixed(Number(value), 2));
@@ -21,11 +22,12 @@ function ScreeningAgreement({ profile }: { profile: string }) {
   const read = useGet('/profiles/{profile}/agreement', { profile });
   return (
     <Loaded from={read}>
-      {({ items, percentAgreement, fleissKappa, pairs }) =>
+      {({ items, percentAgreement, fleissKappa, pairs, tokenVotes }) =>
         items === 0 ? (
           NONE
         ) : (
           <>
+            <TokenVotesNote count={tokenVotes} />
             <Totals
               values={{
                 Studies: items,

@@ -14,12 +14,13 @@ struct evd_comparison_checks {
 /* What these checks read of an effect. */
 struct evd_compared_effect {
     struct evd_text outcome, scale, treatment, comparator; /* an arm is empty if it is not compared */
+    evd_uuid treatment_key, comparator_key;
     bool has_scale, has_direction, is_lower_better;
 };
 
 /** Wholly in the arena. */
-struct evd_compared_effect evd_compared_effect_of(const struct evd_effect *effect, struct evd_arena *arena,
-                                                  struct evd_arena *scratch);
+struct evd_compared_effect evd_compared_effect_of(const struct evd_elements *elements, const struct evd_effect *effect,
+                                                  struct evd_arena *arena, struct evd_arena *scratch);
 
 /** Copies the names that are new. */
 void evd_comparison_checks_add(struct evd_comparison_checks *comparisons, struct evd_checks *checks, evd_uuid study,

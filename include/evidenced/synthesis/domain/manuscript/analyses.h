@@ -17,8 +17,9 @@ struct evd_written_analysis {
     evd_uuid id;
     struct evd_text title, comparison, outcome;
     struct evd_sentences topics[EVD_META_TOPICS]; /* of the methods; without an arena */
-    bool has_rivals;       /* a main analysis makes another comparison, so its title does not say which it makes */
-    struct evd_text sides; /* "Aspirin versus Placebo"; empty unless both are named */
+    bool has_rivals;        /* a main analysis makes another comparison, so its title does not say which it makes */
+    struct evd_text sides;  /* "Aspirin versus Placebo"; empty unless both are named */
+    bool has_default_sides; /* "Experimental versus Control" is no comparison of its own */
     bool title_has_sides;
     enum evd_analysis_role role;
     struct evd_text method; /* equal for analyses that follow the same rules */

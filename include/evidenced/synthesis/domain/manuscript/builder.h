@@ -105,9 +105,6 @@ void evd_builder_cite(struct evd_builder *builder, struct evd_manuscript_referen
 /** Make a study's report known to evd_builder_cite_study. Borrows the texts. It is listed only once it is cited. */
 void evd_builder_add_source(struct evd_builder *builder, struct evd_manuscript_reference report);
 
-/** The year of a study's report. 0 if it has none, or is not known. */
-int64_t evd_builder_source_year(const struct evd_builder *builder, evd_uuid study);
-
 /** Cite a study's report. Nothing if it is not known. */
 void evd_builder_cite_study(struct evd_builder *builder, evd_uuid study);
 

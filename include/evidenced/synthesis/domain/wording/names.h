@@ -56,7 +56,13 @@ size_t evd_line_bullet_bytes(struct evd_text line);
 /** "sleep and mood" is. */
 bool evd_name_is_pair(const char *name);
 
-/** A proposal for the name inside a sentence: "usual care" for "Usual care", but "HbA1c" as it is. In the arena. */
+/** Is it empty, or a label that RevMan proposes, such as "Experimental" or "Treatment (comparison 2)"? */
+bool evd_name_is_default_intervention(struct evd_text name);
+
+/**
+ * A proposal for the name inside a sentence: "usual care" for "Usual care", but "HbA1c" as it is. In the arena. Empty
+ * unless the name is a plain phrase, which has at most four words and no punctuation between them.
+ */
 struct evd_text evd_name_as_phrase(struct evd_text name, struct evd_arena *arena);
 
 /** For a review's scope; NULL if it is empty. The space in "E. coli isolates" becomes a no-break one. */

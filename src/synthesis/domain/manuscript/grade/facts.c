@@ -253,7 +253,11 @@ static void add_publication_bias(struct facts *facts) {
             facts->evidence->pooling->restricted_to.size_bytes > 0 ? " within the restriction" : "",
             compares(facts) ? " that makes this comparison" : "");
     add_names(facts, "Included studies without a result for this outcome", &silent);
-    add_names(facts, "Nobody looked for this outcome in these studies, so they do not count as missing results",
+    /* An imported file does not say what its authors looked for. */
+    add_names(facts,
+              facts->evidence->pooling->has_imported_study
+                  ? "Studies that do not count as missing results"
+                  : "Nobody looked for this outcome in these studies, so they do not count as missing results",
               &unsought);
     add_names(facts, "Included studies that the analysis lacks for another reason", &unused);
 }

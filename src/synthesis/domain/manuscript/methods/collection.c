@@ -41,10 +41,12 @@ static void add_settling(const struct evd_methods_form *form, struct evd_builder
 static void add_extractors(const struct evd_methods_form *form, enum evd_methods_style style,
                            struct evd_builder *builder) {
     const bool is_moved = form->moved_in > 0;
-    const struct evd_text start = evd_text_print(
-        evd_builder_arena(builder), "The %sform “" EVD_TEXT_FMT "” %s for each %sstudy", is_moved ? "data in the " : "",
-        EVD_TEXT_ARG(form->results->name), is_moved ? "were extracted" : "was filled in",
-        form->imported + form->imported_and_extracted > 0 ? "other " : "");
+    const struct evd_text start =
+        evd_text_print(evd_builder_arena(builder), "The %sform “" EVD_TEXT_FMT "” %s%s", is_moved ? "data in the " : "",
+                       EVD_TEXT_ARG(form->results->name), is_moved ? "were extracted" : "was filled in",
+                       form->with_token > 0                                ? ""
+                       : form->imported + form->imported_and_extracted > 0 ? " for each other study"
+                                                                           : " for each study");
     evd_methods_add_team(style == EVD_METHODS_TEXT_FILE ? start.bytes : "Data were extracted", &form->team, style,
                          builder);
     if (!is_moved) return;
@@ -92,8 +94,8 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_me
         add_settlements(form, style, builder);
     else
         add_settling(form, builder);
-    evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "For some studies, a program sent answers with a personal token",
-                          form->with_token, EVD_METHODS_TOKEN_QUESTION);
+    evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "A program sent answers with a personal token", form->with_token,
+                          EVD_METHODS_TOKEN_QUESTION);
     evd_methods_add_late_items(form, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Some studies have no final answers yet", form->unfinished,
                           "They are not counted here.");

@@ -61,7 +61,8 @@ static bool set_comparison(struct evd_analysis_subset *set, size_t first) {
         evd_analysis_subset_put(set, at,
                                 evd_analysis_is_among(&set->items[at], EVD_MAIN_ANALYSES) &&
                                     evd_text_equal(set->items[at].sides, set->items[first].sides));
-    return set->items[first].sides.size_bytes > 0 && set->has[first] && evd_analysis_subset_starts_at(*set, first);
+    return set->items[first].sides.size_bytes > 0 && !set->items[first].has_default_sides && set->has[first] &&
+           evd_analysis_subset_starts_at(*set, first);
 }
 
 static void add_comparisons(struct evd_written_analyses analyses, struct evd_builder *builder) {

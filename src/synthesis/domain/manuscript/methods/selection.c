@@ -90,8 +90,8 @@ static void add_screening(const struct evd_methods *methods, const struct evd_me
     evd_methods_add_team(start, &screening->team, style, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS,
                           screening->is_full_text
-                              ? "On some full texts, a program sent a vote or decision with a personal token"
-                              : "On some titles and abstracts, a program sent a vote or decision with a personal token",
+                              ? "A program sent a vote or decision on full texts with a personal token"
+                              : "A program sent a vote or decision on titles and abstracts with a personal token",
                           screening->with_token, EVD_METHODS_TOKEN_QUESTION);
     evd_prose_counted(builder, "The exclusions also count records that were removed before a decision",
                       screening->removed, "");

@@ -9,17 +9,15 @@ enum { MOST_PORTRAIT_COLUMNS = 4, MOST_NAMED_COLUMNS = 11, TABLE_ITEMS = 11 };
 struct appraisal {
     const struct evd_described_form *described;
     const struct evd_bias_tool *tool;
-    size_t index, judged_count, partial_count, study_count;
+    size_t index, judged_count, partial_count;
 };
 
 static struct appraisal appraisal_of(const struct evd_described_form *described, size_t index) {
     struct appraisal appraisal = {.described = described, .tool = &described->form->bias.tools[index], .index = index};
     for (const struct evd_described_study *study = described->studies; study != NULL; study = study->next) {
-        const size_t before = appraisal.judged_count;
         for (size_t i = 0; i < study->judged_count + study->partial_count; i++)
             if (study->judged[i].tool == index)
                 *(i < study->judged_count ? &appraisal.judged_count : &appraisal.partial_count) += 1;
-        appraisal.study_count += appraisal.judged_count > before;
     }
     return appraisal;
 }
@@ -59,14 +57,8 @@ static struct evd_counted_unit unit_of(const struct evd_bias_tool *tool, struct 
         .many = tool->within == NULL ? "studies" : evd_text_print(evd_builder_arena(builder), "%ss", subject).bytes};
 }
 
-static void add_summary(const struct appraisal *appraisal, const struct evd_bias_figure *figure,
-                        struct evd_builder *builder) {
-    const struct evd_bias_tool *tool = appraisal->tool;
-    const struct evd_counted_unit unit = unit_of(tool, builder);
-    evd_builder_print(builder, "The %s was judged for ", evd_bias_topic(tool));
-    if (tool->within != NULL)
-        evd_builder_print(builder, "%s of ", evd_prose_count(builder, (int64_t)figure->count, unit.one, unit.many));
-    evd_builder_print(builder, "%s. ", evd_prose_count(builder, (int64_t)appraisal->study_count, "study", "studies"));
+static void add_summary(const struct appraisal *appraisal, struct evd_builder *builder) {
+    const struct evd_counted_unit unit = unit_of(appraisal->tool, builder);
     evd_builder_refer(builder, id_of(appraisal, "bias-summary", builder));
     evd_builder_print(builder, " summarises the judgements, and ");
     evd_builder_refer(builder, id_of(appraisal, "bias-lights", builder));
@@ -112,7 +104,7 @@ static void add_form(const struct evd_described_form *described, const struct ev
         const struct evd_bias_figure figure = figure_of(&appraisal, scratch);
         if (bias->count > 1)
             evd_builder_strong(builder, EVD_TEXT_FMT ". ", EVD_TEXT_ARG(evd_bias_tool_name(appraisal.tool)));
-        add_summary(&appraisal, &figure, builder);
+        add_summary(&appraisal, builder);
         evd_prose_counted_gap(builder, EVD_PLACE_CHECKS, "Some included studies have no complete, final judgement",
                               unjudged, "Judge them.");
         unjudged = 0; /* said once for the form */

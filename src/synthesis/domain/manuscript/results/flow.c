@@ -114,7 +114,6 @@ static void add_origins(const struct evd_methods *methods, struct evd_builder *b
 
 static void add_inclusion(const struct evd_methods *methods, struct evd_builder *builder) {
     int64_t studies = evd_flow_n(methods->flow, EVD_FLOW_TOTAL_STUDIES),
-            reports = evd_flow_n(methods->flow, EVD_FLOW_TOTAL_REPORTS),
             pooled = evd_flow_n(methods->flow, EVD_FLOW_POOLED_STUDIES);
     if (studies == 0) {
         evd_builder_refer(builder, "flow-diagram");
@@ -125,10 +124,7 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
             evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "Screening has included no study yet. ");
         return;
     }
-    evd_builder_print(builder, "The review included %s", evd_prose_count(builder, studies, "study", "studies"));
-    if (reports != studies)
-        evd_builder_print(builder, ", described in %s", evd_prose_count(builder, reports, "report", "reports"));
-    evd_builder_print(builder, " (");
+    evd_builder_print(builder, "The review included %s (", evd_prose_count(builder, studies, "study", "studies"));
     evd_builder_refer(builder, "flow-diagram");
     evd_builder_print(builder, "). ");
     add_origins(methods, builder);

@@ -384,20 +384,6 @@ static size_t name_others(const struct evd_cited_studies *included, const struct
     return count;
 }
 
-/* Nothing unless every report has a year. */
-static void add_years(const struct evd_cited_studies *included, struct evd_builder *builder) {
-    int64_t first = INT64_MAX, last = 0;
-    for (size_t i = 0; i < included->count; i++) {
-        const int64_t year = evd_builder_source_year(builder, included->items[i].id);
-        if (year <= 0) return;
-        if (year < first) first = year;
-        if (year > last) last = year;
-    }
-    if (first < last)
-        evd_builder_print(builder, "The years of publication ranged from %lld to %lld. ", (long long)first,
-                          (long long)last);
-}
-
 /* Its answer on the design, or NULL. */
 static const struct evd_text *design_of(const struct evd_described_form *described,
                                         const struct evd_described_study *study) {
@@ -480,7 +466,6 @@ void evd_studies_write_characteristics(const struct evd_cited_studies *included,
         name_others(included, &tabled, others, builder);
     }
     if (table_count + others > 0) evd_builder_print(builder, ". ");
-    add_years(included, builder);
     for (size_t i = 0; table_count == 1 && i < form_count; i++)
         if (has_table(&forms[i]) && !forms[i].has_too_many_answers) add_designs(&forms[i], others, builder);
     if (table_count == 0 || others > 0)

@@ -376,6 +376,11 @@ START_TEST(subgroups_of_nearly_one_time_are_a_warning) {
                               .results = {PAIR(1, .time = "12 weeks"), PAIR(2, .time = "3 months")}};
     evd_arena_init(&arena, EVD_LIMIT_CALL_ARENA_BYTES);
     ck_assert(evd_text_starts_with(pool(&example)->view.warning, EVD_TEXT("“12 weeks” and “3 months” are separate")));
+    const evd_uuid subjects = pool(&example)->view.warning_subjects;
+    example.results[0].time = example.results[1].time = "13 weeks";
+    ck_assert_uint_gt(pool(&example)->view.warning.size_bytes, 0);
+    ck_assert(!evd_uuid_equal(pool(&example)->view.warning_subjects, subjects));
+    example.results[0].time = example.results[1].time = "12 weeks";
     example.results[2].time = example.results[3].time = "13 weeks";
     ck_assert_uint_eq(pool(&example)->view.warning.size_bytes, 0);
     evd_arena_done(&arena);

@@ -123,14 +123,22 @@ START_TEST(no_word_is_part_of_a_key) {
 }
 END_TEST
 
+/* That of one of two findings that differ only in their words. */
+static evd_uuid key_at(const char *first, const char *second, size_t at) {
+    struct evd_checklist *checklist = evd_checklist_new(&arena);
+    evd_checklist_add(checklist,
+                      (struct evd_checklist_case){.kind = EVD_CHECKLIST_LEFT_OUT, .detail = evd_text_from(first)});
+    evd_checklist_add(checklist,
+                      (struct evd_checklist_case){.kind = EVD_CHECKLIST_LEFT_OUT, .detail = evd_text_from(second)});
+    evd_checklist_finish(checklist);
+    return checklist->findings[EVD_CHECKLIST_LEFT_OUT][at]->ids.key;
+}
+
 START_TEST(two_findings_never_share_a_key) {
     begin();
-    struct evd_checklist *checklist = evd_checklist_new(&arena);
-    evd_checklist_add(checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LEFT_OUT, .detail = EVD_TEXT("A")});
-    evd_checklist_add(checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LEFT_OUT, .detail = EVD_TEXT("B")});
-    evd_checklist_finish(checklist);
-    struct evd_checklist_finding **findings = checklist->findings[EVD_CHECKLIST_LEFT_OUT];
-    ck_assert(!evd_uuid_equal(findings[0]->ids.key, findings[1]->ids.key));
+    ck_assert(!evd_uuid_equal(key_at("A", "B", 0), key_at("A", "B", 1)));
+    ck_assert(evd_uuid_equal(key_at("A", "B", 0), key_at("B", "A", 1)));
+    ck_assert(!evd_uuid_equal(key_at("A", "B", 0), key_at("B", "C", 0)));
     end();
 }
 END_TEST

@@ -51,6 +51,17 @@ START_TEST(works_are_numbered_as_they_are_first_cited) {
 }
 END_TEST
 
+START_TEST(a_space_parts_a_gap_from_a_cross_reference) {
+    struct evd_builder *builder = start("a");
+    evd_builder_gap(builder, EVD_PLACE_AUTHORS, "It may change.");
+    evd_builder_refer(builder, "t");
+    evd_builder_table(builder, "t");
+    ck_assert_str_eq(RUNS(evd_builder_document(builder)->sections.items->blocks.items->runs),
+                     "[It may change.]| |Table 1");
+    end();
+}
+END_TEST
+
 START_TEST(a_table_is_rectangular_and_can_be_named_before_it_comes) {
     struct evd_builder *builder = start("a");
     evd_builder_refer(builder, "t");
@@ -221,7 +232,8 @@ START_TEST(a_block_after_too_many_discarded_ones_gives_that_reason) {
 END_TEST
 
 EVD_TEST_MAIN("domain: the manuscript's builder", a_paragraph_has_no_control_character_and_no_last_space,
-              works_are_numbered_as_they_are_first_cited, a_table_is_rectangular_and_can_be_named_before_it_comes,
+              works_are_numbered_as_they_are_first_cited, a_space_parts_a_gap_from_a_cross_reference,
+              a_table_is_rectangular_and_can_be_named_before_it_comes,
               a_figure_past_the_limit_is_named_and_the_next_takes_its_number,
               a_table_that_is_left_out_takes_its_gaps_and_citations_along,
               small_blocks_use_the_reserve_and_a_section_names_its_lost_text_once,

@@ -64,6 +64,11 @@ START_TEST(a_proposed_phrase_keeps_the_capitals_of_an_abbreviation) {
                                            {"All-cause death", "all-cause death"},
                                            {"HbA1c", "HbA1c"},
                                            {"X-ray", "X-ray"},
+                                           {"Death from breast cancer", "death from breast cancer"},
+                                           {"Aspirin 0.5 mg", "aspirin 0.5 mg"},
+                                           {"Fever. Defined clinically", ""},
+                                           {"Pain (VAS)", ""},
+                                           {"Incidence of quinsy within 2 months", ""},
                                            {"", ""}};
     struct evd_arena arena;
     evd_arena_init(&arena, EVD_LIMIT_CALL_ARENA_BYTES);

@@ -280,7 +280,10 @@ START_TEST(a_total_says_what_it_leaves_out) {
     analyse_again();
     HAS(FOREST, "Total (2 studies) 20 230 40 240");
     HAS(FOREST, "The pooled estimate leaves out 1 study with 70 participants.");
+    result.settings.model = EVD_META_DERSIMONIAN_LAIRD;
     HAS(METHODS, "Calculations follow the conventions of RevMan 5");
+    result.settings.model = EVD_META_REML;
+    HAS(METHODS, "The effect of each row follows the conventions of RevMan 5");
     result.settings.model = EVD_META_THREE_LEVEL;
     HAS(METHODS, "The effect of each row follows the conventions of RevMan 5");
 }

@@ -249,6 +249,11 @@ START_TEST(only_an_outcome_that_was_not_reported_is_a_missing_result) {
     ck_assert_uint_eq(bias->facts.count, 3);
     ck_assert_str_eq(string_of(bias->facts.items[1]), "Included studies without a result for this outcome: Lund.");
     ck_assert_ptr_nonnull(strstr(string_of(bias->facts.items[2]), "do not count as missing results: Berg."));
+    pooling->has_imported_study = true;
+    row = (struct evd_grade_row_view){0};
+    evd_grade_show_facts(&row, &format, &(struct evd_protocol_statements){0});
+    ck_assert_str_eq(string_of(row.domains.items[4].facts.items[2]),
+                     "Studies that do not count as missing results: Berg.");
 }
 END_TEST
 
