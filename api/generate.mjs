@@ -179,6 +179,7 @@ function problemExample(outcome) {
     title: outcome.title,
     status: outcome.status,
     detail: own.detail ?? outcome.detail,
+    ...(outcome.advice && { advice: outcome.advice }),
     instance: 'urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e',
     outcome: outcome.name,
   };

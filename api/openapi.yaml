@@ -53767,7 +53767,8 @@ components:
         - type: urn:evidenced:problem:not-ready
           title: The stage has unfinished work
           status: 409
-          detail: "The stage has unfinished work: see `operation.result.blockers`."
+          detail: The stage has unfinished work.
+          advice: See `operation.result.blockers`.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: NotReady
           retryable: false
@@ -54881,6 +54882,7 @@ components:
           title: The result is not known yet
           status: 409
           detail: It is not known yet whether this took effect.
+          advice: Retry with the same Idempotency-Key to find out.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: OutcomeUnknown
           retryable: true
@@ -66295,6 +66297,7 @@ components:
           title: The content is not valid
           status: 409
           detail: Nothing was saved.
+          advice: See `errors` for details.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: ValidationFailed
           retryable: false
@@ -71267,7 +71270,8 @@ components:
         type: urn:evidenced:problem:not-ready
         title: The stage has unfinished work
         status: 409
-        detail: "The stage has unfinished work: see `operation.result.blockers`."
+        detail: The stage has unfinished work.
+        advice: See `operation.result.blockers`.
         instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
         outcome: NotReady
         retryable: false
@@ -71279,6 +71283,7 @@ components:
         title: The result is not known yet
         status: 409
         detail: It is not known yet whether this took effect.
+        advice: Retry with the same Idempotency-Key to find out.
         instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
         outcome: OutcomeUnknown
         retryable: true
@@ -71394,6 +71399,7 @@ components:
         title: The content is not valid
         status: 409
         detail: Nothing was saved.
+        advice: See `errors` for details.
         instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
         outcome: ValidationFailed
         retryable: false

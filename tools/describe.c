@@ -199,10 +199,12 @@ static json_t *outcomes(void) {
     for (int code = EVD_OK + 1; code < EVD_OUTCOME_COUNT; code++) {
         const struct evd_outcome_entry *entry = evd_outcome_entry_of((enum evd_outcome_code)code);
         json_int_t seconds = (json_int_t)evd_problem_retry_seconds((enum evd_outcome_code)code);
-        json_array_append_new(list, json_pack("{s:s, s:s, s:i, s:b, s:I, s:s, s:s, s:b}", "name", entry->name, "kebab",
-                                              entry->kebab, "status", (int)entry->status, "retryable", entry->retryable,
-                                              "retrySeconds", seconds, "title", entry->title, "detail", entry->detail,
-                                              "endsOperation", evd_refusal_may_be((enum evd_outcome_code)code)));
+        json_array_append_new(list,
+                              json_pack("{s:s, s:s, s:i, s:b, s:I, s:s, s:s, s:s*, s:b}", "name", entry->name, "kebab",
+                                        entry->kebab, "status", (int)entry->status, "retryable", entry->retryable,
+                                        "retrySeconds", seconds, "title", entry->title, "detail", entry->detail,
+                                        "advice", evd_outcome_advice(&(struct evd_outcome){.code = code}),
+                                        "endsOperation", evd_refusal_may_be((enum evd_outcome_code)code)));
     }
     return list;
 }

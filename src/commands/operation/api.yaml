@@ -27,7 +27,6 @@ outcomes:
     when: |
       A stage completion found unfinished work. By default the response is 200, with `status: refused` and `refusal: NotReady`.
     do: Resolve what `operation.result.blockers` lists, then complete the stage again with a new `Idempotency-Key`.
-    detail: "The stage has unfinished work: see `operation.result.blockers`."
   PreviewDigestChanged:
     means: Nothing was published.
     when: The draft changed after the preview, or a session was started or changed its state or version.
