@@ -18,7 +18,8 @@ struct evd_outcome evd_settings_refuse(struct evd_call *call, const struct evd_s
     return evd_ok();
 }
 
-void evd_settings_activate(struct evd_call *call, const struct evd_stage *before, struct evd_text reason) {
+void evd_settings_activate(struct evd_call *call, const struct evd_stage *before, struct evd_text reason,
+                           bool notifies) {
     struct evd_stage *stage = EVD_CHANGE(call, stage, before);
     const struct evd_operation *operation = evd_reevaluation_begin(call, stage->base.id);
     stage->settings_seq++;
@@ -27,7 +28,8 @@ void evd_settings_activate(struct evd_call *call, const struct evd_stage *before
     evd_definition_event_write(
         call, &stage->base, EVD_EVENT_SETTINGS_PUBLISHED,
         (struct evd_definition_event){.operation = operation->base.id, .seq = stage->settings_seq, .reason = reason});
-    evd_notify_members(call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = stage->base.id},
-                       EVD_CAN_EXTRACT);
+    if (notifies)
+        evd_notify_members(call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = stage->base.id},
+                           EVD_CAN_EXTRACT);
     evd_receipt_of_operation(call, operation);
 }

@@ -52,8 +52,14 @@ story('a message from screening shows after the partner’s vote, beside contact
 
   const bens = await open(ben, `${project}/screen/${screening.stage}/${study}`);
   await sees(bens, 'We randomised');
-  await bens.keyboard.press('d');
-  await textbox(bens, 'Write to the team').and(bens.locator(':focus')).fill(text);
+  // The second time, the entries are loaded already.
+  for (const typed of ['', text]) {
+    await bens.keyboard.press('Escape');
+    await bens.locator('dialog').waitFor({ state: 'detached' });
+    await bens.keyboard.type(`d${typed}`);
+    await sees(bens, 'There is nothing for you to read yet.');
+    assert.equal(await textbox(bens, 'Write to the team').and(bens.locator(':focus')).inputValue(), typed);
+  }
   await bens.getByRole('button', { name: 'Close the discussion' }).click();
   await click(bens, 'Keep editing');
   await click(bens, 'Send');

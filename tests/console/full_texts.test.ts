@@ -173,23 +173,24 @@ story('full texts are attached and read', async () => {
   assert.equal((await body(ada.get(`${review.path}/studies/${lost}`))).retrieval, 'notRetrieved');
 
   await go(`studies/${lost}`);
-  const retrieval = (name: string, checked: boolean) => page.getByRole('radio', { name, exact: true, checked });
-  await retrieval('Not retrieved', true).waitFor();
+  const deleteFile = async (name: string) => {
+    await click(page, 'More for this report');
+    await page.getByRole('button', { name: `Delete ${name}` }).click();
+  };
+  await sees(page, 'Full text: not retrieved.');
   await choose(page, 'Attach a PDF', 'wrong.pdf', pdf('fax'));
-  await retrieval('Retrieved', true).waitFor();
-  await click(card(page, 'Reports'), 'More for wrong.pdf');
-  await card(page, 'Reports').getByRole('button', { name: 'Delete' }).click();
-  await sees(page.getByRole('alertdialog'), 'choose “Not retrieved”');
+  await page.getByText('Full text: not retrieved.').waitFor({ state: 'detached' });
+  await deleteFile('wrong.pdf');
+  await sees(page.getByRole('alertdialog'), 'choose “Mark as not retrieved”');
   await page.getByRole('alertdialog').getByRole('button', { name: 'Delete' }).click();
-  await sees(page, 'No file is attached');
-  await retrieval('Not retrieved', false).click();
+  await sees(page, 'Full text: retrieved.');
+  await click(page, 'More for this report › Mark as not retrieved');
   await sees(stageStep(page, 'Full text'), 'not retrieved');
 
   await go(`studies/${trial}`);
-  assert.equal(await download(page, card(page, 'Reports'), 'Download'), pdf('text').toString());
+  assert.equal(await download(page, page, 'More for this report › Download text.pdf'), pdf('text').toString());
   await audit(page, 'files');
-  await click(card(page, 'Reports'), 'More for text.pdf');
-  await card(page, 'Reports').getByRole('button', { name: 'Delete' }).click();
+  await deleteFile('text.pdf');
   await sees(page.getByRole('alertdialog'), 'It holds no saved quotes');
   await click(page.getByRole('alertdialog'), 'Delete');
   await page.getByText('text.pdf', { exact: true }).first().waitFor({ state: 'detached' });

@@ -1,8 +1,11 @@
 // From the card before the first vote, through a pilot and its conflicts, to opening all records.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { Page } from 'playwright-core';
 import { proposedSetup, settingsOf } from '../../web/src/rules/stage-setup.js';
-import { screenNext } from '../http/support/ranking.js';
+import { until } from '../http/locks/cluster.js';
+import { find } from '../http/support/merging.js';
+import { ranked, screenNext } from '../http/support/ranking.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { audit, card, click, MARKUP, saveStage, sees } from './browser.js';
@@ -31,11 +34,22 @@ story('a lead starts a pilot, resolves its conflicts by keys, and opens the rest
   await review.addStudies(Array.from({ length: 500 }, (_, i) => ({ title: `Trial n${i}`, abstract: 'In adults.' })));
   const screening = await Screening.add(review, {
     agreement: { mode: 'dual', consensus: true },
-    criteria: `Trials in adults ${MARKUP}`,
+    criteria: `Trials in adults ${MARKUP}\n${'Only randomised trials count. '.repeat(20)}`,
     exclusionReasons: [{ id: 'children', label: 'Wrong population' }],
   });
+  const bens = await open(ben, `/projects/${review.project}/next/${screening.stage}`);
+  const vote = async (on: Page) => {
+    const name = await on.locator('article h2').innerText();
+    await voteByKeys(on, 'i');
+    await on.getByRole('heading', { name, exact: true }).waitFor({ state: 'detached' });
+  };
+  const claims = async () => (await body(ada.get(`${screening.path}/claims`))).items.length;
+  await vote(bens);
+  await sees(bens, 'You have screened 1,');
+  await until('three studies loaded ahead', async () => (await claims()) === 4);
   const page = await open(ada, `/projects/${review.project}/screening`);
   await sees(page, 'Ready to screen 500 records');
+  await sees(page, 'Your team has begun.');
   await page.getByLabel('Begin with a pilot of').fill('3');
   await audit(page, 'start-screening');
   await click(page, 'Start the pilot');
@@ -43,16 +57,23 @@ story('a lead starts a pilot, resolves its conflicts by keys, and opens the rest
   const { order, secondVotesFirst } = await body(ada.get(screening.path));
   assert.deepEqual([order, secondVotesFirst], ['priority', true]);
 
-  await screenNext(screening, ben, () => true);
-  for (let votes = 0; votes < 2; votes++)
-    await body(
-      screening.decide(ben, (await screening.next(ben)).study!, 'exclude', { reason: 'children', notes: MARKUP }),
-    );
-  for (let votes = 0; votes < 3; votes++) {
-    const name = await page.locator('article h2').innerText();
-    await voteByKeys(page, 'i');
-    await page.getByRole('heading', { name, exact: true }).waitFor({ state: 'detached' });
+  // Ben finishes the study on his screen, and then gets only the pilot's.
+  const [{ studies: pilot }] = (await body(ada.get(`${screening.path}/pool-ledger`))).items;
+  await vote(bens);
+  const titles = pilot.map((study: string) => `n${review.studies.indexOf(study)}`);
+  await bens.getByRole('heading', { name: new RegExp(` (${titles.join('|')})$`) }).waitFor();
+  await bens.context().close();
+  const notices = async () => (await body(ben.get(`${review.path}/inbox`))).items;
+  await until('the notice of the pilot', async () => (await notices()).length > 0);
+  assert.equal((await notices()).length, 1);
+  for (const [at, study] of pilot.entries()) {
+    const message = { kind: 'message', stageId: screening.stage, text: 'I read it as children.' };
+    await body(ben.post(`${review.path}/studies/${study}/discussion`, message));
+    const baseDecision = (await body(ben.get(`${review.path}/studies/${study}/profiles/${screening.profile}`))).own?.id;
+    const more = { baseDecision, ...(at > 0 && { reason: 'children', notes: MARKUP }) };
+    await body(screening.decide(ben, study, at > 0 ? 'exclude' : 'include', more));
   }
+  for (let votes = 0; votes < 3; votes++) await vote(page);
   await click(page, 'Next: See how the pilot went');
   await sees(page, 'The pilot is done. Talk over its conflicts, then open the other 497 records.');
   await sees(page, '1 of 3 records got the same vote');
@@ -61,6 +82,11 @@ story('a lead starts a pilot, resolves its conflicts by keys, and opens the rest
   await click(page, 'Resolve 2 conflicts');
   await sees(card(page, 'You'), 'Include');
   await page.getByRole('radio', { name: /Wrong population/, checked: true }).waitFor();
+  await sees(page.getByRole('log'), 'I read it as children.');
+  await page.keyboard.type('dSo do I');
+  await page.keyboard.press('Control+Enter');
+  await sees(page.getByRole('log'), 'So do I');
+  await page.keyboard.press('Escape');
   await audit(page, 'conflicts');
   for (const [keys, left] of [
     ['1e', 1],
@@ -74,9 +100,41 @@ story('a lead starts a pilot, resolves its conflicts by keys, and opens the rest
     await sees(page.locator('.side'), `${left} left`);
   }
   await sees(page.getByRole('group', { name: 'Conflicts' }), 'Wrong population');
-  await click(page, 'Next: Open more studies');
+  await click(page, 'Back to the overview');
+  await sees(page, 'The pilot is done: 497 studies still to open');
+  await click(page, 'Open more studies');
   await page.getByLabel('Open all records').check();
   await sees(page, 'Saving opens 497 records.');
   await saveStage(page);
   assert.ok((await screening.next(ben)).study);
+  await page.goto(`${daemon.api}/app/#/projects/${review.project}/studies/${pilot[1]}`);
+  await sees(page, 'By consensus.');
+});
+
+story('the start card names the pairs that are not checked', async () => {
+  const review = await Review.create(daemon);
+  await review.addStudies([{ title: 'Walking' }, { title: 'Walking' }]);
+  await find(review);
+  const { stage } = await Screening.add(review, { agreement: { mode: 'dual' } });
+  const page = await open(review.admin, `/projects/${review.project}/start-screening/${stage}`);
+  await sees(page, '1 pair may be duplicates');
+  await click(page, 'Check the pairs');
+  await sees(page, '1 pair left');
+});
+
+story('a lead is told when she can stop', async () => {
+  const review = await Review.create(daemon);
+  const ada = await review.member('admin', 'reviewer');
+  await review.addStudies(Array.from({ length: 200 }, (_, i) => ({ title: i < 40 ? `Stroke n${i}` : `Knee n${i}` })));
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } }, { order: 'priority' });
+  while (!(await ranked(screening)).stopping?.canStop)
+    await screenNext(screening, ada, (study) => review.studies.indexOf(study) < 40);
+  const page = await open(ada, `/projects/${review.project}`);
+  await sees(page.locator('.todo'), /The stopping test passes: you can leave \d+ stud/);
+  await audit(page, 'can-stop-overview');
+  await click(page, 'Screen studies');
+  await sees(page.locator('.desk'), 'The stopping test passes');
+  await audit(page, 'can-stop');
+  await click(page, 'See the test');
+  await sees(page, 'Can you stop?');
 });

@@ -206,6 +206,7 @@ test('a link that would take a trial out of its plot is offered in the other dir
 
   await card(page, 'Reports')
     .getByRole('button', { name: /^More for/ })
+    .last()
     .click();
   await click(page, 'Make main');
   await sees(page, 'The study would lose its only final answers');

@@ -17,7 +17,9 @@ struct evd_outcome evd_settings_refuse(struct evd_call *call, const struct evd_s
 /**
  * Switch the stage to its next settings version, which the caller inserts. Fences the stage, begins the re-evaluation
  * of its studies, and makes that operation the receipt. `reason` goes to the audit trail, and may be empty.
+ * `notifies` tells the reviewers that their work has changed.
  */
-void evd_settings_activate(struct evd_call *call, const struct evd_stage *before, struct evd_text reason);
+void evd_settings_activate(struct evd_call *call, const struct evd_stage *before, struct evd_text reason,
+                           bool notifies);
 
 #endif

@@ -65,7 +65,7 @@ static void publish(struct evd_call *call, struct evd_screening_closure *closure
     settings.capacity = NULL;
     settings.closure = closure;
     EVD_INSERT_RECORD(call, settings_version, &settings);
-    evd_settings_activate(call, rules->stage, reason);
+    evd_settings_activate(call, rules->stage, reason, true);
 }
 
 static void close_derive(struct evd_call *call) {

@@ -258,11 +258,20 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     return outcome.code == EVD_OK && request->capacity != NULL ? refuse_capacity(call, change) : outcome;
 }
 
+/* The same studies in another order are the same work. */
+static bool changes_work(const struct evd_settings_version *old, const struct evd_settings_version *now) {
+    return !evd_uuid_equal(old->form, now->form) || !evd_uuid_equal(old->profile, now->profile) ||
+           !evd_uuid_equal(old->requires_include, now->requires_include) ||
+           old->max_unfinished != now->max_unfinished || old->session_timeout_minutes != now->session_timeout_minutes ||
+           old->suspended_grace_minutes != now->suspended_grace_minutes;
+}
+
 static void publish_derive(struct evd_call *call) {
     const struct evd_stage_settings_request *request = call->request;
     struct settings_change *change = call->state;
     write_settings(call, change, request->capacity);
-    evd_settings_activate(call, change->old->stage, (struct evd_text){0});
+    bool notifies = request->capacity != NULL || changes_work(change->old->settings, &change->settings);
+    evd_settings_activate(call, change->old->stage, (struct evd_text){0}, notifies);
 }
 
 const struct evd_command evd_command_publish_stage_settings = {

@@ -147,7 +147,9 @@ struct evd_outcome evd_admit(struct evd_slot slot, const struct evd_study *study
                 EVD_TEXT("Screening is closed and this study is set aside. An administrator can reopen screening.")};
     if (position < EVD_POSITION_NOT_RETRIEVED) return evd_outcome_of(EVD_STEP_LOCKED);
     if (evd_task_admits(study, scope, reviewer)) return evd_ok();
-    if (!claimed && !is_open_to_all(rules, study) &&
+    /* A study that was on screen when a pilot began can be finished. One that was only loaded ahead cannot. */
+    bool is_begun = claimed && !claim->is_ahead;
+    if (!is_begun && !is_open_to_all(rules, study) &&
         !evd_uuids_contain(evd_stage_grantees(study, rules->stage->base.id, arena), reviewer))
         return evd_refused(EVD_REASON_NOT_ASSIGNED, EVD_TEXT("This study is not in an open batch or granted to you."));
     if (evd_uuids_contain(evd_screening_find(study, scope)->adjudicators, reviewer))
@@ -157,7 +159,7 @@ struct evd_outcome evd_admit(struct evd_slot slot, const struct evd_study *study
         return (struct evd_outcome){.code = occupancy.full, .detail = EVD_TEXT("This study now has enough reviewers.")};
     bool has_free_slot = occupancy.claims - occupancy.claims_ahead < occupancy.unfilled;
     /* After a cap was lowered there can be more claims than slots. The first holder to save wins. */
-    if (occupancy.full == EVD_OK && ((claimed && !claim->is_ahead) || has_free_slot)) return evd_ok();
+    if (occupancy.full == EVD_OK && (is_begun || has_free_slot)) return evd_ok();
     return (struct evd_outcome){.code = EVD_AT_CAPACITY,
                                 .detail = EVD_TEXT("Other reviewers hold all slots on this study.")};
 }

@@ -84,13 +84,13 @@ test('the console saves a whole download, and reports a cut or damaged one', { s
   const project = `${proxy.url}/app/#/projects/${review.project}`;
   fault = 'none';
   await page.goto(`${project}/studies/${review.studies[0]}?token=${review.admin.token}`);
-  assert.ok((await download(page, page, 'Download')) === report.toString());
+  assert.ok((await download(page, page, 'More for this report › Download trial.pdf')) === report.toString());
   for (const [kind, message] of [
     ['cut', 'The download was cut short'],
     ['flip', 'trial.pdf is damaged'],
   ] as const) {
     fault = kind;
-    await click(page, 'Download');
+    await click(page, 'More for this report › Download trial.pdf');
     await sees(page, message);
   }
   fault = 'none';

@@ -9,6 +9,7 @@ import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
 import { verified } from '../../http/support/upgrade.js';
 import { audit, click, clickMore, sees, textbox, visit } from '../browser.js';
+import { changeInStage } from '../study_page.js';
 import { voteByKeys } from '../keyboard.js';
 import { daemon, open, setUpStories, story } from '../stories.js';
 import { followTodo, todoKinds, type Remedies } from '../todo.js';
@@ -181,7 +182,7 @@ story('the dialog warns when the team is too small to screen again', async () =>
 story('Back asks before it discards the reason for an overrule', async () => {
   const { review } = await finishedReview(ADULTS_ONLY);
   const lead = await open(review.admin, `/projects/${review.project}/studies/${review.studies[0]}`);
-  await click(lead, 'Overrule');
+  await changeInStage(lead, 'Overrule');
   await lead.getByLabel('Why do you overrule it?').fill('Retracted');
   await lead.evaluate('history.back()');
   await click(lead.getByRole('alertdialog'), 'Keep editing');

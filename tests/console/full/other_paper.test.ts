@@ -59,14 +59,23 @@ paperStory('a partner sees that a PDF is another paper, and replaces it', async 
   const page = await open(ben, `/projects/${review.project}/extract/${review.stage}/${study}`);
   await sees(page, 'download-7.pdf may be another paper');
   await audit(page, 'other-paper');
-  await choose(page, 'Replace it', 'scan.pdf', pdf('fax'));
+  await click(page, 'Flag it as wrong');
+  await sees(page, 'The full text is missing: download-7.pdf is flagged');
+  await page.getByRole('region', { name: 'download-7.pdf' }).waitFor({ state: 'detached' });
+  await audit(page, 'other-paper-flagged');
+  await click(page, 'Open download-7.pdf anyway');
+  await sees(page, 'It stays until an administrator, or whoever attached it, deletes it.');
+  await choose(page, 'Attach the right one', 'scan.pdf', pdf('fax'));
   await page.getByRole('region', { name: 'scan.pdf' }).waitFor();
   const checks = async () => (await filesOf(review, study)).map(({ check }) => check);
   assert.deepEqual(await checks(), ['flagged', undefined]);
-  await page.getByLabel('File', { exact: true }).selectOption('download-7.pdf');
+  await page.getByLabel('File', { exact: true }).selectOption('download-7.pdf (another paper)');
   await sees(page, 'download-7.pdf is flagged as another paper');
+  await adas.goto(`${daemon.api}/app/#/projects/${review.project}/studies/${study}`);
+  await sees(adas, 'Delete it');
+  await audit(adas, 'other-paper-study');
   await click(page, 'It is the right one');
-  await page.getByText('another paper').waitFor({ state: 'detached' });
+  await page.getByText('flagged as another paper').waitFor({ state: 'detached' });
   assert.deepEqual(await checks(), ['confirmed', undefined]);
 });
 

@@ -11,7 +11,7 @@ import { audit, card, click, question, sees, textbox, visit } from '../browser.j
 import { daemon, open, setUpStories, story } from '../stories.js';
 import { cell, listing, nameArms, submit, trial } from '../tables.js';
 import { submitCorrection } from '../reasons.js';
-import { studyTab } from '../study_page.js';
+import { changeInStage, studyTab } from '../study_page.js';
 
 setUpStories();
 
@@ -63,7 +63,7 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
   await sees(page.locator('.totals'), 'Cohen’s kappa');
   await audit(page, 'pair-agreement');
   await page.goto(`${daemon.api}/app/#${project}/studies/${review.studies[0]}`);
-  await click(page, 'Change the decision');
+  await changeInStage(page, 'Change the decision');
   await click(page, 'Undo U');
   await page.getByText('This conflict is resolved').waitFor({ state: 'detached' });
   await page.goBack();

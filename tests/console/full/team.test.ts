@@ -183,7 +183,7 @@ async function screenAndAdjudicate() {
   await screen(ben, 'Full text', { 'Nurse-led': 'i', Breathing: 'i' });
   await visit(ben, 'Studies');
   await ben.getByText('Breathing').click();
-  await click(stageStep(ben, 'Full text'), 'Change');
+  await clickMore(stageStep(ben, 'Full text'), 'Change my vote');
   await click(ben, 'Exclude E');
   await sees(ben, 'Choose a reason');
   await audit(ben, 'screening-refused');

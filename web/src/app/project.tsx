@@ -10,7 +10,7 @@ import { useRead } from '../api/query';
 import { MissingRole } from '../components/members/missing-role';
 import { LinkRequestNote } from '../components/account/link-request-note';
 import { useLinkRequests } from '../components/account/link-requests';
-import { LazyDiscussion } from '../components/discussion/use-discussion';
+import { LazyEntries } from '../components/discussion/use-discussion';
 import { reviewing } from './bundles/lazy';
 import { Banner } from './banner';
 import { PROJECT, readProject } from './first-reads';
@@ -34,7 +34,7 @@ const NotFound = () => (
   </Page>
 );
 
-const Discussion = reviewing('Discussion');
+const DiscussionEntries = reviewing('DiscussionEntries');
 const PLACES = MENU.flatMap(({ places }) => places);
 const ROUTES = PLACES.flatMap((place) => [place, ...(place.below ?? [])].map((route: PageRoute) => ({ route, place })));
 
@@ -92,7 +92,7 @@ function ProjectPages({ isCurrent }: { isCurrent: boolean }) {
       <main>
         {archived && <Note tone="warn">This project is archived. You can read and export it, but not change it.</Note>}
         <Banner key={`banner ${path}`} />
-        <LazyDiscussion.Provider value={Discussion}>{!missingRoles && page}</LazyDiscussion.Provider>
+        <LazyEntries.Provider value={DiscussionEntries}>{!missingRoles && page}</LazyEntries.Provider>
         {isCurrent && match && missingRoles && <MissingRole title={match.place.name} roles={missingRoles} />}
         {isCurrent && !match && <NotFound />}
       </main>

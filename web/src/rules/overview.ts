@@ -28,7 +28,7 @@ export const WORK: Record<Kind, (n: number, step: Pick<Step, 'kind' | 'partial'>
   outdated: (n) => `${studies(n)} whose final answers need another look`,
   changeRequests: (n) => `${count(n, 'change request')} to decide`,
   frozen: (n, { kind }) => `${studies(n)} ${kind === 'screening' ? 'undecided' : 'unfinished'} in a completed stage`,
-  unopened: (n) => `${studies(n)} in no batch yet`,
+  unopened: (n) => `${studies(n)} still to open`,
   findings: (n) => `${count(n, 'problem')} to fix`,
   leftForms: (n) => `${count(n, 'form')} left unfinished by a former reviewer`,
   ratings: (n) => `${count(n, 'rating is', 'ratings are')} outdated`,

@@ -75,10 +75,14 @@ export function hasWork({ screening, extraction }: Schemas['StageProgress']): bo
   return included + excluded + conflict + pending + (extraction?.ready ?? 0) + (extraction?.inProgress ?? 0) > 0;
 }
 
-/** Does the stage have records, but neither a vote nor a batch? Undefined while they are being counted. */
+/** Has the lead voted, or opened a batch? A colleague's vote does not decide the settings for her. */
+export const hasStarted = ({ ownScreening, unopened }: Schemas['StageProgress']): boolean =>
+  Boolean(ownScreening?.screened || ownScreening?.batched || unopened);
+
+/** Does the stage have records for a lead who has not started? Undefined while they are being counted. */
 export function awaitsStart(progress: Schemas['StageProgress']): boolean | undefined {
-  if (hasWork(progress) || progress.unopened || progress.ownScreening?.batched) return false;
-  return progress.complete || progress.foldOff ? progress.studies > 0 : undefined;
+  if (hasStarted(progress)) return false;
+  return progress.complete || progress.foldOff ? (progress.ownScreening?.left ?? progress.studies) > 0 : undefined;
 }
 
 /** The studies of the open batches that still need a reviewer. Conflicts do not count. */

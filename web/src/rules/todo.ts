@@ -60,7 +60,8 @@ export function remedyOf({ kind, step, stageId, studyId, investigatorId }: Todo)
 export const isOfStep = ({ step, stageId }: Todo, other: Step): boolean =>
   step === other.kind && stageId === other.stageId;
 
-export const todoText = (item: Todo, step: Step): string => WORK[item.kind](item.count, step);
+export const todoText = (item: Todo, step: Step): string =>
+  (item.kind === 'unopened' ? 'The pilot is done: ' : '') + WORK[item.kind](item.count, step);
 
 /** The numbers for the badges, by the path of a page. */
 export function countsByPlace(todo: Todo[]): Record<string, number> {

@@ -1,5 +1,5 @@
 // The pages for forms, studies and comparisons.
-export { Discussion } from '../../components/discussion/discussion';
+export { DiscussionEntries } from '../../components/discussion/discussion-entries';
 export { AgreementPage } from '../../pages/conflicts/agreement';
 export { ComparePage } from '../../pages/conflicts/compare';
 export { ComparisonsPage } from '../../pages/conflicts/comparisons-page';

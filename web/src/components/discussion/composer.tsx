@@ -18,10 +18,17 @@ const WORDING = {
   reply: { label: 'What did the authors reply?', submit: 'Log it', hint: 'A file joins the study, for everybody.' },
 };
 const MOST_BYTES = 4000;
+const TOO_LONG = `An entry holds ${MOST_BYTES.toLocaleString('en')} characters, or fewer with accents and other scripts. Send this in parts.`;
 
-type Props = { study: string; stage: string; purpose: Purpose; onPurpose: (purpose: Purpose) => void };
+type Props = {
+  study: string;
+  stage: string;
+  place?: 'dialog' | 'beside';
+  purpose: Purpose;
+  onPurpose: (purpose: Purpose) => void;
+};
 
-export function Composer({ study, stage, purpose, onPurpose }: Props) {
+export function Composer({ study, stage, place, purpose, onPurpose }: Props) {
   const { api, stages } = useProject();
   const field = useRef<HTMLTextAreaElement>(null);
   const [text, setText] = useState('');
@@ -32,18 +39,28 @@ export function Composer({ study, stage, purpose, onPurpose }: Props) {
   const { label, submit, hint }: { label: string; submit: string; hint?: string } = WORDING[purpose.kind];
   const stageId = purpose.stageId ?? chosenStage ?? stage;
   const isMessage = purpose.kind === 'message';
+  const isTooLong = new TextEncoder().encode(text).length > MOST_BYTES;
+  const isFolded = place === 'beside' && isMessage && !text;
+  const contactLabel = place === 'beside' ? 'Log contact' : 'Log contact with authors';
   useShortcuts({ d: () => field.current?.focus() }, { kind: 'focus' });
   useLayoutEffect(() => {
     setAttached(false);
-    if (!isMessage || field.current?.closest('dialog')) field.current?.focus();
+    if (!isMessage || place === 'dialog') field.current?.focus();
   }, [purpose]);
 
   async function send() {
     if (!text.trim()) throw new Error('Write something first.');
-    if (new TextEncoder().encode(text).length > MOST_BYTES) throw new Error('This is too long. Send it in two parts.');
+    if (isTooLong) return;
     await api.post('/studies/{study}/discussion', { study }, { ...purpose, stageId, text });
     setText('');
     onPurpose({ kind: 'message' });
+  }
+
+  function onKeyDown({ key, ctrlKey, metaKey }: KeyboardEvent) {
+    if (key === 'Enter' && (ctrlKey || metaKey)) void run(send);
+    // The page's keys work again once the focus is outside the box.
+    if (key === 'Escape' && place === 'beside')
+      field.current?.closest('.discussion')?.querySelector<HTMLElement>('[role=log]')?.focus();
   }
 
   return (
@@ -58,18 +75,19 @@ export function Composer({ study, stage, purpose, onPurpose }: Props) {
       <div class="composer-field">
         <textarea
           ref={field}
-          rows={2}
+          rows={isFolded ? 1 : 2}
+          autofocus={place === 'dialog'}
           dir="auto"
           aria-label={label}
           placeholder={label}
           readOnly={busy}
           value={text}
           onInput={(event) => setText(event.currentTarget.value)}
-          onKeyDown={(event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && void run(send)}
+          onKeyDown={onKeyDown}
         />
         <kbd aria-hidden>D</kbd>
       </div>
-      {text && stages.length > 1 && !purpose.stageId && (
+      {text && place !== 'beside' && stages.length > 1 && !purpose.stageId && (
         <label class="row tight">
           <small>About the stage</small>
           <select class="grow" value={stageId} onChange={(event) => setChosenStage(event.currentTarget.value)}>
@@ -80,18 +98,20 @@ export function Composer({ study, stage, purpose, onPurpose }: Props) {
         </label>
       )}
       {hint && <small role="status">{hasAttached ? 'The file has joined the study.' : hint}</small>}
-      <ErrorNote error={error} />
-      <div class="row tight">
-        <button type="button" class="quiet" onClick={() => onPurpose({ kind: isMessage ? 'contact' : 'message' })}>
-          {isMessage && <Icon name="mail" />} {isMessage ? 'Log contact with authors' : 'Cancel'}
-        </button>
-        {purpose.kind === 'reply' && canAttach && (
-          <AttachButton study={study} kind="supplement" onAttached={() => setAttached(true)}>
-            Add their file
-          </AttachButton>
-        )}
-        <button aria-disabled={busy || undefined}>{submit}</button>
-      </div>
+      <ErrorNote error={isTooLong ? TOO_LONG : error} />
+      {!isFolded && (
+        <div class="row tight">
+          <button type="button" class="quiet" onClick={() => onPurpose({ kind: isMessage ? 'contact' : 'message' })}>
+            {isMessage && <Icon name="mail" />} {isMessage ? contactLabel : 'Cancel'}
+          </button>
+          {purpose.kind === 'reply' && canAttach && (
+            <AttachButton study={study} kind="supplement" onAttached={() => setAttached(true)}>
+              Add their file
+            </AttachButton>
+          )}
+          <button aria-disabled={busy || undefined}>{submit}</button>
+        </div>
+      )}
     </form>
   );
 }

@@ -1,10 +1,11 @@
 import { createPortal } from 'preact/compat';
-import { useContext, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { askToDiscard, Dialog } from '../../ui/dialog';
 import { Icon } from '../../ui/icon';
 import { useShortcuts } from '../../ui/shortcuts';
 import { hasUnsavedInput } from '../../ui/unsaved';
-import { LazyDiscussion, useDiscussion, type DiscussionProps } from './use-discussion';
+import { Discussion } from './discussion';
+import { useDiscussion, type DiscussionProps } from './use-discussion';
 
 type Props = DiscussionProps & {
   /** Reads nothing until it is opened, for screening, where each request delays the next study. */
@@ -17,12 +18,11 @@ async function close(dialog: HTMLDialogElement) {
 
 /** Opens the study's discussion over the page, also on D. */
 export function DiscussionButton({ study, stage, hidesCount }: Props) {
-  const Discussion = useContext(LazyDiscussion);
   const [opened, setOpened] = useState<DiscussionProps>();
   const { value } = useDiscussion(study, !hidesCount);
   const entries = value && !hidesCount ? value.messages.length + value.queries.length + value.changeRequests.length : 0;
   const open = () => setOpened({ study, stage });
-  useShortcuts({ d: open });
+  useShortcuts({ d: open }, { kind: 'focus' });
   return (
     <>
       <button type="button" class="quiet opens-discussion" aria-keyshortcuts="D" title="Discussion (D)" onClick={open}>
@@ -40,7 +40,7 @@ export function DiscussionButton({ study, stage, hidesCount }: Props) {
             >
               <Icon name="cross" />
             </button>
-            <Discussion {...opened} />
+            <Discussion {...opened} place="dialog" />
           </Dialog>,
           document.body,
         )}

@@ -8,8 +8,10 @@ const POLL_MS = 30_000;
 /** `stage` is the one that a new message belongs to, unless its writer chooses another. */
 export type DiscussionProps = { study: string; stage?: string };
 
-/** The discussion is not in the first script, so screening gets it from the frame, which loads it on demand. */
-export const LazyDiscussion = createContext<ComponentType<DiscussionProps>>(() => null);
+export type EntriesProps = { study: string; onReply: (contact: { contactId: string; stageId?: string }) => void };
+
+/** The frame loads the entries on demand. The box is in the first script, so that no key is lost meanwhile. */
+export const LazyEntries = createContext<ComponentType<EntriesProps>>(() => null);
 
 export const useDiscussion = (study: string, enabled = true) =>
   useGet('/studies/{study}/discussion', { study }, undefined, { enabled, refetchInterval: POLL_MS });

@@ -4,6 +4,7 @@ import { useRef } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import type { ProjectApi } from '../../api/project-api';
 import { askToConfirm } from '../../ui/dialog';
+import { ControlNotes } from '../../ui/dropdown';
 import { useAction } from '../../ui/hooks';
 import { ErrorNote } from '../../ui/layout';
 import { doubtText, findDoubt, readClues } from './compare';
@@ -53,7 +54,11 @@ export function AttachButton({ study, kind, onAttached, children }: Props) {
       <button type="button" aria-disabled={busy || undefined} onClick={() => busy || input.current!.click()}>
         {busy ? 'Uploading…' : children}
       </button>
-      <ErrorNote error={error} />
+      {Boolean(error) && (
+        <ControlNotes>
+          <ErrorNote error={error} />
+        </ControlNotes>
+      )}
     </>
   );
 }

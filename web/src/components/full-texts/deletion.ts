@@ -14,7 +14,7 @@ export async function deleteFile(api: ProjectApi, file: Schemas['FileView'], isL
   const agrees = await askToConfirm(`Delete “${file.name}” for everyone? This cannot be undone.`, 'Delete', [
     quotesText(quotes),
     ...(isLastReport
-      ? ['If the right full text cannot be found, choose “Not retrieved”, so that PRISMA counts it.']
+      ? ['If the right full text cannot be found, choose “Mark as not retrieved”, so that PRISMA counts it.']
       : []),
   ]);
   if (agrees) await api.delete('/files/{file}', { file: file.id });

@@ -53,11 +53,17 @@ export function DoubtNote({ study, file, read, onReplaced }: Props) {
           <Icon name="warning" /> {file.name} {isFlagged ? 'is flagged as' : 'may be'} another paper
         </b>
         {doubt && <p>{doubtText(doubt)}</p>}
+        {isFlagged && !file.canDelete && <p>It stays until an administrator, or whoever attached it, deletes it.</p>}
         <div class="row tight">
           {canAttach && (
             <AttachButton study={study} kind="report" onAttached={retire}>
-              Replace it
+              {file.canDelete ? 'Replace it' : 'Attach the right one'}
             </AttachButton>
+          )}
+          {canAttach && isFlagged && file.canDelete && (
+            <Button kind="quiet" onClick={() => deleteFile(api, file)}>
+              Delete it
+            </Button>
           )}
           {canAttach && !isFlagged && (
             <Button kind="quiet" onClick={() => record('flagged')}>

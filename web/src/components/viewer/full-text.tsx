@@ -4,6 +4,7 @@ import { DoubtNote } from '../full-texts/doubt-note';
 import { DownloadFile } from '../full-texts/download-file';
 import { isPdf } from '../full-texts/transfer';
 import type { Matcher } from '../../ui/highlighted';
+import { Button } from '../../ui/controls';
 import { Icon } from '../../ui/icon';
 import { Loaded, Note } from '../../ui/layout';
 import { NoFullText } from './no-full-text';
@@ -14,21 +15,25 @@ import { useReadableFiles, type ReadableFile } from './use-readable-files';
 type Props = {
   study: string;
   matcher?: Matcher;
+  /** The SHA-256 of the file to open first. */
+  first?: string;
   /** Also offer the files of the study's other reports. */
   withLinked?: boolean;
   /** Called when the user has recorded that the full text cannot be retrieved. */
   onNotRetrieved?: () => void;
 };
 
-function labelOf({ name, kind, linkedTitle }: ReadableFile): string {
-  const label = kind === 'report' ? name : `${name} (supplement)`;
+function labelOf({ name, kind, check, linkedTitle }: ReadableFile): string {
+  const label = check === 'flagged' ? `${name} (another paper)` : kind === 'report' ? name : `${name} (supplement)`;
   return linkedTitle === undefined ? label : `${linkedTitle}: ${label}`;
 }
 
 /** A study's files, one at a time. A page has one of these, keyed by the study. */
-export function FullText({ study, matcher, withLinked = false, onNotRetrieved }: Props) {
+export function FullText({ study, matcher, first, withLinked = false, onNotRetrieved }: Props) {
   const files = useReadableFiles(study, withLinked);
-  const [chosen, setChosen] = useState<{ sha256: string; passage?: Passage }>();
+  const [chosen, setChosen] = useState<{ sha256: string; passage?: Passage } | undefined>(
+    first ? { sha256: first } : undefined,
+  );
   const [toolsSlot, setToolsSlot] = useState<HTMLElement | null>(null);
   useLayoutEffect(
     () =>
@@ -39,9 +44,13 @@ export function FullText({ study, matcher, withLinked = false, onNotRetrieved }:
     [],
   );
   const items = files.value ?? [];
-  const reports = items.filter(({ kind, linkedTitle }) => kind === 'report' && linkedTitle === undefined);
+  // A flagged file is another paper, so it opens only on request.
+  const usable = items.filter(({ check }) => check !== 'flagged');
+  const isOwnReport = ({ kind, linkedTitle }: ReadableFile) => kind === 'report' && linkedTitle === undefined;
+  const reports = usable.filter(isOwnReport);
+  const flagged = items.find((item) => isOwnReport(item) && !usable.includes(item));
   const wanted = items.find(({ sha256 }) => sha256 === chosen?.sha256);
-  const file = wanted ?? items.find((item) => isPdf(item) && item.check !== 'flagged') ?? items.find(isPdf) ?? items[0];
+  const file = wanted ?? usable.find(isPdf) ?? usable[0];
   const subject = items.some(({ linkedTitle }) => linkedTitle !== undefined) ? 'report' : 'study';
   const remedies = (reason: string) => (
     <NoFullText
@@ -57,7 +66,17 @@ export function FullText({ study, matcher, withLinked = false, onNotRetrieved }:
       <Loaded from={files}>
         {() => (
           <>
-            {reports.length === 0 && remedies(`No full text is attached to this ${subject}.`)}
+            {reports.length === 0 && !flagged && remedies(`No full text is attached to this ${subject}.`)}
+            {reports.length === 0 && flagged && flagged !== file && (
+              <>
+                {remedies(`The full text is missing: ${flagged.name} is flagged as another paper.`)}
+                <p class="no-full-text">
+                  <Button kind="quiet" onClick={() => setChosen({ sha256: flagged.sha256 })}>
+                    Open {flagged.name} anyway
+                  </Button>
+                </p>
+              </>
+            )}
             {chosen?.passage && !wanted && (
               <Note tone="warn">The quoted file is no longer attached to this study.</Note>
             )}

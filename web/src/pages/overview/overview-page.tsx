@@ -2,6 +2,7 @@ import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
 import { PartnerNote } from '../../components/members/partner-note';
 import { useOverview } from '../../components/overview/use-overview';
+import { useCanStop } from '../../components/stages/use-can-stop';
 import { UpdateNote } from '../../components/versions/update-note';
 import { funnelOf } from '../../rules/funnel';
 import { suggestionsOf } from '../../rules/next-steps';
@@ -24,18 +25,19 @@ import { useMainResult } from './use-main-result';
 type Props = { overview: Schemas['Overview'] };
 
 function ResultAndTodo({ overview }: Props) {
-  const { archived, hasRole } = useProject();
+  const { archived, hasRole, stages } = useProject();
   const { steps, todo } = overview;
   const { loading, isHidden, toggle } = useMainResult(
     steps.some(({ kind, total }) => kind === 'analyses' && total > 0),
   );
+  const stopOffers = useCanStop(stages);
   const isFinal = todo.length === 0 && steps.some(({ kind, state }) => kind === 'checks' && state === 'done');
   const suggestions = suggestionsOf({ overview, mayEditProtocol: hasRole('admin'), summary: loading?.value?.summary });
   return (
     <>
       <div class="halves">
         {loading && <MainResultCard loading={loading} isFinal={isFinal} onHide={toggle} />}
-        {!archived && <TodoList overview={overview} suggestions={suggestions} />}
+        {!archived && <TodoList overview={overview} suggestions={suggestions} stopOffers={stopOffers} />}
       </div>
       {isHidden && (
         <p class="muted">

@@ -20,7 +20,9 @@ function Stages({ kind, overview }: Props) {
     steps.some((step) => step.kind === kind),
   );
   const steps = stages.flatMap((stage) => stage.steps);
-  const todo = overview.todo.filter((item) => steps.some((step) => step.kind === item.step));
+  const todo = overview.todo.filter(
+    (item) => item.kind === 'firstImport' || steps.some((step) => step.kind === item.step),
+  );
   if (stages.length === 0)
     return (
       <Empty>

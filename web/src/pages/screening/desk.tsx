@@ -15,6 +15,7 @@ import { DeskDiscussion } from './desk-discussion';
 import { HighlightsCard } from './highlights-card';
 import { withoutMarkup } from '../../rules/markup';
 import { withPassage } from '../../ui/highlighted';
+import { useWindowEvent } from '../../ui/hooks';
 import { Icon } from '../../ui/icon';
 import { useShortcuts } from '../../ui/shortcuts';
 import { Into } from '../../ui/slot';
@@ -40,6 +41,9 @@ type Props = Omit<BallotOptions, 'subject'> & {
 type Sheet = 'criteria' | 'reason' | 'note';
 const FIRST_CONTROL: Record<Sheet, string> = { criteria: '.criteria p', reason: '[name=reason]', note: 'textarea' };
 
+/** As in the style sheet. */
+const NARROW = matchMedia('(max-width: 56rem)');
+
 /** Goes inside a `DeskFrame`, which shows the full text if there is one to show. */
 export function Desk({ study, tags, highlights, sentence, status, votes, voterOfReason, children, ...options }: Props) {
   const [opened, setOpened] = useState<{ study: string; sheet: Sheet }>();
@@ -51,6 +55,8 @@ export function Desk({ study, tags, highlights, sentence, status, votes, voterOf
   const reading = useRef<HTMLDivElement>(null);
   const side = useRef<HTMLDivElement>(null);
   const isScrolled = useRef(false);
+  const [isNarrow, setNarrow] = useState(NARROW.matches);
+  useWindowEvent('resize', () => setNarrow(NARROW.matches));
   useShortcuts({ h: highlights.toggle });
   // Scrolling would lay the page out a second time at each vote.
   useLayoutEffect(() => void (isScrolled.current && reading.current?.scrollTo(0, 0)), [study.id]);
@@ -59,10 +65,13 @@ export function Desk({ study, tags, highlights, sentence, status, votes, voterOf
     [sheet],
   );
 
+  const isInline = Boolean(votes) && !isNarrow;
+  const shows = isInline ? 'entries' : votes ? 'count' : 'button';
+  const discussion = <DeskDiscussion study={study.id} profile={options.profile.id} shows={shows} />;
   const notes = (
     <>
       <CriteriaChange profile={options.profile} />
-      <DeskDiscussion study={study.id} profile={options.profile.id} hidesCount={!votes} />
+      {!isInline && discussion}
       {children}
     </>
   );
@@ -80,7 +89,7 @@ export function Desk({ study, tags, highlights, sentence, status, votes, voterOf
       <div class="stack tight aids">
         <StudyTags study={study.id} loaded={tags} />
         <HighlightsCard highlights={highlights} />
-        {!isBesidePaper && <small>{status}</small>}
+        {!isBesidePaper && !votes && <small>{status}</small>}
       </div>
     </>
   );
@@ -98,7 +107,10 @@ export function Desk({ study, tags, highlights, sentence, status, votes, voterOf
   if (isBesidePaper)
     return (
       <>
-        <Pane label="Criteria and reasons">{fields}</Pane>
+        <Pane label="Criteria and reasons">
+          {isInline && discussion}
+          {fields}
+        </Pane>
         <div class="toolbar vote-bar">
           {notes}
           {votes}
@@ -127,13 +139,22 @@ export function Desk({ study, tags, highlights, sentence, status, votes, voterOf
         {exclusionReasons.length > 0 && sheetButton('reason', 'tag', ballot.entered.reason ? 'Reason ✓' : 'Reason')}
         {sheetButton('note', 'note', ballot.entered.notes ? 'Note ✓' : 'Note')}
         {votes}
+        {votes && isNarrow && <small class="vote-effect">{status}</small>}
         <VoteButtons ballot={ballot} />
       </div>
       <div ref={side} class="desk-side" onKeyDown={({ key }) => key === 'Escape' && open()}>
         <button type="button" class="quiet opens-sheet" onClick={() => open()}>
           Close
         </button>
-        {fields}
+        {isInline ? (
+          <>
+            <div class="desk-fields">{fields}</div>
+            {discussion}
+            <small>{status}</small>
+          </>
+        ) : (
+          fields
+        )}
       </div>
     </div>
   );

@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { useProject } from '../../api/context';
+import { useCanStop } from '../../components/stages/use-can-stop';
 import { LastVote, lastVotes } from './last-vote';
 import { NothingLeft } from './nothing-left';
 import { whoSeesVotes } from '../../rules/blinding';
@@ -41,6 +42,7 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
   const { current, end, steps } = queue;
   const profile = useLiveProfile(stage);
   const highlights = useHighlights();
+  const [stop] = useCanStop([stage]);
   useLayoutEffect(() => {
     if (end?.claim) navigate(link('extract', stage.id, end.claim.studyId), 'replace');
   }, [end]);
@@ -80,6 +82,12 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
           onUndo={() => queue.undo()}
           highlights={highlights}
         >
+          {stop && (
+            <Note tone="good">
+              <span class="grow">{stop.text}.</span>
+              <a href={link(stop.path)}>{stop.label}</a>
+            </Note>
+          )}
           {current.unavailable && (
             <Note tone="warn">
               <span class="grow">{current.unavailable}</span>

@@ -173,12 +173,24 @@ export class StudyQueue {
       .then((result) => {
         study.claim = result.claim;
         if (!('status' in result && 'detail' in result) || result.retryAfterMs !== null) return;
+        if (queued.claim?.view.ahead && 'reason' in result && result.reason === 'notAssigned') {
+          this.#dropOutsidePilot(study);
+          return queued.claim.leave();
+        }
         const isTaken = result.outcome === 'AtCapacity' || result.outcome === 'EnoughReviewers';
         study.unavailable = isTaken ? TAKEN : new Failure(result).message;
         this.onChange();
         return queued.claim?.leave();
       })
       .catch(() => null);
+  }
+
+  /** A pilot has begun since `study` was loaded ahead, so those that were loaded with it are outdated too. */
+  #dropOutsidePilot(study: QueuedStudy): void {
+    for (const outdated of this.#ahead.splice(0)) this.#leave(outdated);
+    this.#isExhausted = false;
+    if (study === this.current) this.pass();
+    else void this.#fill();
   }
 
   #claim(study: QueuedStudy) {

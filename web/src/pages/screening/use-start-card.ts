@@ -6,7 +6,7 @@ import { awaitsStart, isUnconfigured } from '../../rules/stage-setup';
 
 const RECOUNT_MS = 500;
 
-/** Should a lead set this stage up before its first vote? Undefined while that loads. It is decided once. */
+/** Should a lead set this stage up before her first vote? Undefined while that loads. It is decided once. */
 export function useNeedsStartCard(stage: Schemas['StageView']): boolean | undefined {
   const { hasRole, archived } = useProject();
   const isCandidate = hasRole('admin') && !archived && isUnconfigured(stage);

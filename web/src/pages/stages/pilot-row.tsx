@@ -2,7 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
 import { count } from '../../rules/format';
-import { hasWork, openBatches } from '../../rules/stage-setup';
+import { hasStarted, hasWork, isUnconfigured, openBatches } from '../../rules/stage-setup';
 import { Segments } from '../../ui/segments';
 import { Switch } from '../../ui/switch';
 import { PilotAgreement } from './pilot-agreement';
@@ -13,7 +13,10 @@ type Props = { editing: Editing; progress: Schemas['StageProgress'] };
 
 function NewPilot({ editing: { stored, setup, edit }, progress }: Props) {
   const isOn = setup.opens === 'batch';
-  const title = hasWork(progress) ? 'Keep to a batch of' : 'Begin with a pilot of';
+  const title =
+    hasWork(progress) && (hasStarted(progress) || !isUnconfigured(stored.stage))
+      ? 'Keep to a batch of'
+      : 'Begin with a pilot of';
   const things = stored.stage.profileId ? 'records' : 'studies';
   const about =
     setup.size === 'solo'

@@ -1,14 +1,16 @@
-// Before the first vote, a lead sets up the team, a pilot and the order.
+// Before her first vote, a lead sets up the team, a pilot and the order.
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { Redirect } from 'wouter-preact';
 import { useProject } from '../../api/context';
 import { useGet } from '../../api/query';
 import { isUpgradePending, SECOND_VOTES_LEVEL } from '../../api/upgrade';
+import { useLatestOverview } from '../../components/overview/use-overview';
 import { count } from '../../rules/format';
-import { hasWork, isUnconfigured, openBatches, proposedSetup } from '../../rules/stage-setup';
+import { hasStarted, hasWork, isUnconfigured, openBatches, proposedSetup } from '../../rules/stage-setup';
+import { remedyOf } from '../../rules/todo';
 import { useNavigate } from '../../ui/hooks';
-import { Loaded, Page } from '../../ui/layout';
+import { Loaded, Note, Page } from '../../ui/layout';
 import type { Stored } from './save-setup';
 import { SetupCard } from './setup-card';
 import { SetupRow } from './setup-row';
@@ -19,13 +21,15 @@ function StartCard({ stored, progress }: { stored: Stored; progress: Schemas['St
   const navigate = useNavigate();
   const { stage } = stored;
   const next = hasRole('reviewer') ? link('next', stage.id) : link('stages', stage.id);
-  // A colleague may have begun, or Back may lead here.
-  const [hasBegun] = useState(!isUnconfigured(stage) || hasWork(progress) || openBatches(stored.batches).length > 0);
+  // Another lead may have set it up, or Back may lead here.
+  const [hasBegun] = useState(!isUnconfigured(stage) || hasStarted(progress) || openBatches(stored.batches).length > 0);
   const criteria = useGet('/profiles/{profile}', { profile: stage.profileId! }).value?.definition?.criteria;
   const editing = useSetup(stored, ({ size }) => ({
     ...proposedSetup(progress.studies, size),
     ...(isUpgradePending(SECOND_VOTES_LEVEL) && { secondVotesFirst: false }),
   }));
+
+  const pairs = useLatestOverview().value?.todo.find(({ kind }) => kind === 'pairs');
 
   async function start() {
     // Saved settings are what marks the stage as set up, so they are sent even if none changed.
@@ -34,18 +38,26 @@ function StartCard({ stored, progress }: { stored: Stored; progress: Schemas['St
 
   if (hasBegun) return <Redirect to={link('stages', stage.id).slice(1)} replace />;
   const submit = editing.setup.opens === 'batch' ? 'Start the pilot' : 'Start screening';
+  const kept = editing.changes.size ? 'Its votes are kept, and counted by the new rule.' : 'Its votes are kept.';
+  const effect = hasWork(progress) ? `Your team has begun. ${kept}` : undefined;
   return (
     <div class="stack start-screening">
       <Page
         title={`Ready to screen ${count(progress.studies, 'record')}`}
         lead="These settings suit most reviews. You can change them later."
       >
-        <SetupCard editing={editing} progress={progress} submit={submit} onSubmit={start}>
+        {pairs && (
+          <Note tone="warn">
+            <span class="grow">{count(pairs.count, 'pair')} may be duplicates, which you would screen twice.</span>
+            <a href={link(remedyOf(pairs).path)}>{remedyOf(pairs).label}</a>
+          </Note>
+        )}
+        <SetupCard editing={editing} progress={progress} submit={submit} effect={effect} onSubmit={start}>
           <SetupRow
             icon="protocol"
             title="What you look for"
             action={<a href={link('protocol')}>{criteria ? 'Edit' : 'Write'} the criteria</a>}
-            about={criteria ? <span class="criteria-text">{criteria}</span> : 'No criteria are written yet.'}
+            about={criteria ? <span class="criteria-text clamped">{criteria}</span> : 'No criteria are written yet.'}
           />
         </SetupCard>
       </Page>

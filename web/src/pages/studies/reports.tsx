@@ -6,7 +6,6 @@ import type { Study } from '../../components/study/filters';
 import { Button } from '../../ui/controls';
 import { Icon } from '../../ui/icon';
 import { Badge, ErrorNote } from '../../ui/layout';
-import { MoreMenu } from '../../ui/more-menu';
 import { Report } from './report';
 
 export function Reports({ study }: { study: Study }) {
@@ -33,7 +32,7 @@ export function Reports({ study }: { study: Study }) {
       </div>
       <ErrorNote error={reports.error} />
       {warning}
-      {listed.map(({ id, title, shouldBeMain }) => (
+      {listed.map(({ id, shouldBeMain }) => (
         <Report
           key={id}
           id={id}
@@ -44,7 +43,7 @@ export function Reports({ study }: { study: Study }) {
               {id === main && items.length > 1 && <Badge>Main report</Badge>}
             </>
           }
-          menu={id !== main && mayChange && <MoreMenu of={title ?? 'this report'}>{buttonsOf(id)}</MoreMenu>}
+          actions={id !== main && mayChange && buttonsOf(id)}
         />
       ))}
       {dialog}

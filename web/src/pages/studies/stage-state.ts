@@ -1,9 +1,16 @@
 // What a study's page says about one stage, from what the server lets the user see.
+import type { Schemas } from '@evidenced/client';
 import type { Stage, Study } from '../../components/study/filters';
 import { isIn, screeningIn } from '../../components/study/status';
 import type { Project } from '../../api/context';
 import { count, words } from '../../rules/format';
 import { choiceOf } from '../../rules/vote';
+
+const ORIGINS: Record<string, string> = { consensus: 'By consensus.', overrule: 'Overruled.' };
+
+/** How a result came about that the votes did not give. */
+export const decisionText = ({ origin }: NonNullable<Schemas['ScreeningView']['adjudication']>): string =>
+  ORIGINS[origin ?? ''] ?? 'By a third person.';
 
 export function votesText(study: Study, stage: Stage): string | undefined {
   const screening = screeningIn(study, stage);
@@ -22,21 +29,24 @@ export function formsText(study: Study, stage: Stage, hasImportedAnswers: boolea
   return `${completed} Yours: ${words(form.own.state).toLowerCase()}.`;
 }
 
+/** `isRare` for what changes finished work. */
+type StageLink = { page: string; label: string; isRare?: boolean };
+
 /** The ways into the study's work in this stage. `page` is followed by the stage and the study. */
-export function stageLinks(study: Study, stage: Stage, hasRole: Project['hasRole']): { page: string; label: string }[] {
+export function stageLinks(study: Study, stage: Stage, hasRole: Project['hasRole']): StageLink[] {
   if (!isIn(study, stage)) return [];
   const { outcome, own } = screeningIn(study, stage) ?? {};
   const isDecided = (result?: string) => result === 'Included' || result === 'Excluded';
   const isResolved =
     outcome?.adjudicationId !== undefined && outcome.inputs.length > 0 && !isDecided(outcome.candidateResult);
   const reviews = hasRole('reviewer');
-  const links: [page: string, label: string, isOffered: unknown][] = [
-    ['screen', own ? 'Change' : 'Vote', stage.profileId && reviews],
-    ['adjudicate', 'Overrule', hasRole('admin') && !isResolved && isDecided(outcome?.finalResult)],
-    ['adjudicate', 'Change the decision', isResolved],
+  const links: [page: string, label: string, isOffered: unknown, isRare?: boolean][] = [
+    ['screen', own ? 'Change my vote' : 'Vote', stage.profileId && reviews, Boolean(own)],
+    ['adjudicate', 'Overrule', hasRole('admin') && !isResolved && isDecided(outcome?.finalResult), true],
+    ['adjudicate', 'Change the decision', isResolved, true],
     ['adjudicate', 'Resolve', hasRole('admin', 'reconciler') && outcome?.finalResult === 'Conflict'],
     ['extract', 'Open the form', stage.formId && reviews],
     ['changes', 'Request a change', stage.status === 'Completed' && reviews],
   ];
-  return links.filter(([, , isOffered]) => isOffered).map(([page, label]) => ({ page, label }));
+  return links.filter(([, , isOffered]) => isOffered).map(([page, label, , isRare]) => ({ page, label, isRare }));
 }

@@ -1,9 +1,11 @@
 import { useProject } from '../../api/context';
+import { useGet } from '../../api/query';
 import type { Stage, Study } from '../../components/study/filters';
 import { useHasImportedAnswers } from '../../components/study/imported-answers';
-import { isIn, statusIn } from '../../components/study/status';
+import { isIn, screeningIn, statusIn } from '../../components/study/status';
 import { Icon } from '../../ui/icon';
-import { formsText, stageLinks, votesText } from './stage-state';
+import { MoreMenu } from '../../ui/more-menu';
+import { decisionText, formsText, stageLinks, votesText } from './stage-state';
 
 const SIGNS = { good: 'check', bad: 'cross', warn: 'question', info: 'clock' } as const;
 
@@ -12,7 +14,18 @@ export function StageStep({ stage, study }: { stage: Stage; study: Study }) {
   const { link, hasRole } = useProject();
   const { label, tone } = statusIn(study, stage);
   const hasImportedAnswers = useHasImportedAnswers(study, stage.formId);
-  const work = [votesText(study, stage), formsText(study, stage, hasImportedAnswers)].filter(Boolean).join(' ');
+  const outcome = screeningIn(study, stage)?.outcome;
+  const isAdjudicated = Boolean(outcome?.adjudicationId && outcome.inputs.length > 0);
+  const ids = { study: study.id, profile: stage.profileId! };
+  const adjudication = useGet('/studies/{study}/profiles/{profile}', ids, undefined, { enabled: isAdjudicated }).value
+    ?.adjudication;
+  const screened = isAdjudicated && adjudication ? decisionText(adjudication) : votesText(study, stage);
+  const links = stageLinks(study, stage, hasRole);
+  const linksOf = (rare: boolean) =>
+    links
+      .filter(({ isRare = false }) => isRare === rare)
+      .map(({ page, label: text }) => <a href={link(page, stage.id, study.id)}>{text}</a>);
+  const work = [screened, formsText(study, stage, hasImportedAnswers)].filter(Boolean).join(' ');
   return (
     <li class={tone}>
       <h2>{stage.name}</h2>
@@ -22,11 +35,8 @@ export function StageStep({ stage, study }: { stage: Stage; study: Study }) {
       <small>
         {work} {work && !isIn(study, stage) && 'This work is kept, and counts again if the study returns.'}
       </small>
-      <div class="row">
-        {stageLinks(study, stage, hasRole).map(({ page, label: text }) => (
-          <a href={link(page, stage.id, study.id)}>{text}</a>
-        ))}
-      </div>
+      <div class="row">{linksOf(false)}</div>
+      {links.some(({ isRare }) => isRare) && <MoreMenu of={stage.name}>{linksOf(true)}</MoreMenu>}
     </li>
   );
 }
