@@ -143,7 +143,8 @@ story("a kept draft takes in a colleague's newer rating, and asks where both cha
   await click(page, 'Edit Death at 12 weeks');
   await page.getByLabel('Smallest important effect').fill('10');
   definition.rows[0]!.followUp = '12 weeks';
-  await body(colleague.post(`${review.path}/grade-tables/${id}`, { baseVersion: 1, definition }));
+  // The rating has stored its phrases as version 2.
+  await body(colleague.post(`${review.path}/grade-tables/${id}`, { baseVersion: 2, definition }));
   await page.getByRole('combobox', { name: 'Take it from' }).selectOption('median');
   await click(page, 'Save the outcome');
   await sees(page, 'somebody made another change first');
