@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { Caller, type Schemas } from '../http/support/caller.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { audit, card, click, download, question, sees, textbox, visit, visitStage } from './browser.js';
+import { audit, card, click, download, passStartCard, question, sees, textbox, visit, visitStage } from './browser.js';
 import { unfoldExports } from './exports.js';
 import { voteByKeys } from './keyboard.js';
 import { daemon, open, setUpStories, story } from './stories.js';
@@ -41,6 +41,7 @@ async function startPair() {
 async function reviewAll(page: Page, stage: string, button: string, work: (title: string) => Promise<void>) {
   await visit(page, 'Overview');
   await click(card(page, stage), button);
+  if (button === 'Screen studies') await passStartCard(page);
   for (let left = STUDIES.length; left > 0; left--) {
     const title = await page.locator('article h2').innerText();
     await work(title);
