@@ -17,17 +17,16 @@ static void walk_batch(struct evd_call *call, const struct evd_reading_walk *wal
     for (size_t i = 0; i < batch->count; i++) {
         struct evd_reading reading = *(const struct evd_reading *)batch->records[i];
         const struct evd_study *study = studies[i];
-        if (study == NULL) continue;
         if (walk->stamp != 0 && reading.base.stamp > walk->stamp) {
             /* Only its review can have changed since it was stored. */
             if (reading.base.version == 1 || reading.read_at > evd_stamp_ms(walk->stamp)) continue;
             reading.reviewed_by = evd_uuid_nil();
         }
-        if (walk->stamp != 0) study = evd_screened_study_at(call, walk->workflow, study, walk->stamp);
+        if (walk->stamp != 0 && study != NULL) study = evd_screened_study_at(call, walk->workflow, study, walk->stamp);
         const enum evd_screening_result result =
             evd_model_run_result(walk->run, walk->workflow, study, evd_call_arena(call));
-        if (result == EVD_SCREENING_PENDING) continue;
         evd_reading_tally_add(tally, &reading, result);
+        if (result == EVD_SCREENING_PENDING) continue;
         walk->visit(walk->self, (struct evd_shown_reading){.reading = &reading, .study = studies[i], .result = result});
     }
 }

@@ -191,6 +191,7 @@ static void look_at_sessions(const char *version) {
                                                        &evd_command_export_answers_long,
                                                        &evd_command_export_studies,
                                                        &evd_command_export_study_sources,
+                                                       &evd_command_export_readings,
                                                        &evd_command_export_decisions,
                                                        &evd_command_export_outcomes,
                                                        &evd_command_export_screening,

@@ -58,6 +58,14 @@ test('a busy service is asked again after growing pauses, and a refusal is not',
   await assert.rejects(ask([{ status: 429, json: {} }]), /limits your requests. Check your quota/);
 });
 
+test('a record on which a working service keeps failing is a failure, and an outage is not', async () => {
+  const errors = (status: number, times: number) => Array.from({ length: times }, () => ({ status, json: {} }));
+  assert.equal((await ask([...errors(500, 7), completion(ANSWER), ...errors(500, 1)])).failure, 'refused');
+  assert.equal((await ask([...errors(400, 1), completion(ANSWER), ...errors(400, 1)])).failure, 'refused');
+  await assert.rejects(ask(errors(500, 1)), /error 500/);
+  await assert.rejects(ask([...errors(500, 7), completion(ANSWER)]), /error 500/, 'the outage has just ended');
+});
+
 story('a pilot, a closed tab, the rest, one reversal, and the paper', async () => {
   const { review, screening, ada, address } = await screenedAlone(daemon, 80);
   const read = (path: string) => body(ada.get(review.path + path));
@@ -148,5 +156,7 @@ story('a pilot, a closed tab, the rest, one reversal, and the paper', async () =
     page,
     'It retained 8 of 8 inclusions (100%, 95% CI 68 to 100) and questioned 8 of 72 exclusions. A reviewer looked at 2 of these again, and reversed 1.',
   );
+  const later = await open(ada, `/projects/${review.project}/team`);
+  await later.locator('.count[title="6"]').first().waitFor();
   assert.equal((await body(ada.get(`${screening.path}/model-runs`))).items.length, 1, 'a failed connection is no run');
 });

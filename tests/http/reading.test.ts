@@ -8,6 +8,8 @@ import { Daemon } from './support/daemon.js';
 import { someGold, taskPath } from './support/gold.js';
 import { questions } from './support/results.js';
 import { Review } from './support/review.js';
+import { Screening } from './support/screening.js';
+import { startRun } from './support/second_reading.js';
 import { until } from './locks/cluster.js';
 import { readdirSync } from 'node:fs';
 
@@ -162,7 +164,13 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
     await (await other.member('reviewer')).post(`${other.session()}/complete`, other.body({ randomised: false }));
     return other;
   };
+  const modelRun = async () => {
+    const other = await another();
+    return `${other.path}/model-runs/${await startRun(await Screening.add(other, { criteria: 'Trials', agreement: { mode: 'single' } }))}`;
+  };
   const prepared: Record<string, () => Promise<string>> = {
+    getModelRun: modelRun,
+    listModelQuestions: async () => `${await modelRun()}/questions`,
     getGold: () => someGold(review, anna),
     countFileQuotes: async () => `${review.path}/files/${(await anna.ask('POST', `${review.path}/studies/${review.studies[0]}/files`, { text: '%PDF- quoted' })).json.id}/quotes`,
     getFile: async () => `${review.path}/files/${(await anna.ask('POST', `${review.path}/studies/${review.studies[0]}/files`, { text: '%PDF-' })).json.id}`,

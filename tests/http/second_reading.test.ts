@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Daemon } from './support/daemon.js';
+import { deleteProject, dump, load } from './support/dump.js';
+import { merge, split } from './support/merging.js';
 import { republishProfile } from './support/publishing.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
@@ -110,6 +112,7 @@ test('differences are a finding and a gap until each is kept or reversed, and ar
   assert.ok(
     manuscript.includes(
       'read the titles and abstracts of 5 decided records without seeing the decisions. It could not read 1 record. ' +
+        'Not counted here: 1 record given to it and later merged, removed or reopened. ' +
         'It retained 1 of 2 inclusions (50%, 95% CI 9 to 91) and questioned 2 of 3 exclusions. ' +
         'A reviewer looked at these again, and reversed 1. The model excluded nothing.',
     ),
@@ -118,4 +121,45 @@ test('differences are a finding and a gap until each is kept or reversed, and ar
   assert.match(manuscript, /Declare any interests in the model[^]*Keep the trials\./);
   assert.equal(JSON.parse((await admin.get(`${review.path}/verification`)).text).summary.findings, 0);
   assert.match(await (await fetch(`${daemon.admin}/metrics`)).text(), /model_readings_total\{result="failed"\} [1-9]/);
+});
+
+test('a run is still reported when its study is merged or reopened, and a split brings the reading back', async () => {
+  const { review, screening, admin, studies, ada, run, path, text } = await screened(2);
+  await readAll(review, run, () => ({ answer: 'include' }));
+  await merge(review, studies[0]!, studies[1]!);
+  assert.equal((await body(admin.get(path))).unread, 1);
+  assert.match(await text('manuscript.md'), /a second reading of abstracts\. Not counted here: 1 record given/);
+  await split(review, studies[0]!);
+  assert.equal((await body(admin.get(path))).retained, 1);
+  const { own } = await body(ada.get(`${review.path}/studies/${studies[0]}/profiles/${screening.profile}`));
+  await body(screening.withdraw(ada, studies[0]!, own.id));
+  assert.doesNotMatch(await text('manuscript.md'), /gave no answers/);
+});
+
+test('a later look or reversal does not change the manuscript of the past', async () => {
+  const { review, screening, admin, studies, ada, votes, run, path, text } = await screened(5);
+  const look = (at: number) => body(admin.post(`${path}/readings/${studies[at]}/review`, { reviewed: true }));
+  await readAll(review, run, () => ({ answer: 'unsure' }));
+  await look(2);
+  const past = `manuscript.md?asOf=${JSON.parse(await text('manuscript.json')).cut.asOf}`;
+  await body(screening.decide(ada, studies[2]!, 'include', { baseDecision: votes[2] }));
+  await look(2);
+  await look(3);
+  assert.match(await text(past), /A reviewer looked at 1 of these again, and reversed none/);
+  assert.match(await text('manuscript.md'), /A reviewer looked at these again, and reversed 1/);
+});
+
+test('runs and readings come back with a dump, also after the erasure of who looked again', async () => {
+  const { review, admin, studies, run, path, text } = await screened(5);
+  const rita = await review.member('reconciler');
+  await readAll(review, run, () => ({ answer: 'unsure', sentence: 1, reason: 'Unclear.' }));
+  await body(rita.post(`${path}/readings/${studies[2]}/review`, { reviewed: true, note: 'No trial.' }));
+  const state = async () => [await body(admin.get(path)), await text('readings.csv')];
+  const stored = await state();
+  await body(rita.ask('DELETE', `/v1/people/${rita.id}`, { key: null }));
+  const file = dump(review);
+  deleteProject(review);
+  await admin.refused('NotFound', 'GET', path);
+  assert.match(load(daemon, file, 0, '--keep-members'), /findings +0/);
+  assert.deepEqual(await state(), stored);
 });

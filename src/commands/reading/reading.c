@@ -204,10 +204,15 @@ static struct evd_outcome review_refuse(struct evd_call *call) {
 static void review_derive(struct evd_call *call) {
     const struct reading_studies *state = call->state;
     const struct evd_review_reading_request *request = call->request;
-    struct evd_reading *reading = EVD_CHANGE(call, reading, state->studies[0].stored);
-    reading->reviewed_by = request->is_reviewed ? call->caller : evd_uuid_nil();
-    reading->review_note = request->note;
-    EVD_REPLACE_RECORD(call, reading, reading);
+    const struct evd_reading *stored = state->studies[0].stored;
+    const bool has_new_note = request->note.size_bytes > 0 && !evd_text_equal(request->note, stored->review_note);
+    /* The record's stamp dates the look in exports of the past, so a repeated look must not move it. */
+    if (request->is_reviewed == evd_uuid_is_nil(stored->reviewed_by) || has_new_note) {
+        struct evd_reading *reading = EVD_CHANGE(call, reading, stored);
+        reading->reviewed_by = request->is_reviewed ? call->caller : evd_uuid_nil();
+        reading->review_note = request->note;
+        EVD_REPLACE_RECORD(call, reading, reading);
+    }
     write_receipt(call);
 }
 

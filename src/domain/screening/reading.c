@@ -79,9 +79,12 @@ enum evd_second_look evd_second_look_of(const struct evd_reading *reading, enum 
 
 void evd_reading_tally_add(struct evd_reading_tally *tally, const struct evd_reading *reading,
                            enum evd_screening_result result) {
-    assert(result != EVD_SCREENING_PENDING);
-    tally->tokens += reading->tokens;
     if (reading->read_at > tally->last_at) tally->last_at = reading->read_at;
+    if (result == EVD_SCREENING_PENDING) {
+        tally->hidden++;
+        return;
+    }
+    tally->tokens += reading->tokens;
     tally->looks[evd_second_look_of(reading, result)]++;
     if (reading->answer.value == EVD_NONE_OF_reading_answer) {
         tally->failures[reading->failure.value]++;

@@ -26,15 +26,26 @@ bool evd_export_is_before_format_3(const struct evd_call *call) {
     return version == 1 || version == 2;
 }
 
-struct evd_sheet_writer evd_export_page_start(struct evd_export_stream *stream, struct evd_buffer *out,
-                                              const char *header) {
+static struct evd_sheet_writer start_page(struct evd_export_stream *stream, struct evd_buffer *out, bool has_study,
+                                          const char *header) {
     struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, out);
     if (stream->part.has_header) return writer;
     stream->part.has_header = true;
     evd_sheet_start(&stream->sheet, out);
+    if (has_study) evd_export_study_header(&writer, &stream->part);
     evd_sheet_header(&writer, header);
     evd_sheet_end_row(&writer);
     return writer;
+}
+
+struct evd_sheet_writer evd_export_page_start(struct evd_export_stream *stream, struct evd_buffer *out,
+                                              const char *header) {
+    return start_page(stream, out, false, header);
+}
+
+struct evd_sheet_writer evd_export_study_page_start(struct evd_export_stream *stream, struct evd_buffer *out,
+                                                    const char *header) {
+    return start_page(stream, out, true, header);
 }
 
 struct evd_outcome evd_whole_file_refuse(struct evd_call *call, struct evd_export_stream *stream) {

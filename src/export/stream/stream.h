@@ -115,6 +115,9 @@ void evd_archive_send(struct evd_call *call, struct evd_export_stream *stream, s
 /* Cells that several tables share. Each has a function for its header. */
 
 void evd_export_study_header(struct evd_sheet_writer *writer, const struct evd_export_part *part);
+/** As evd_export_page_start(), with the study's columns before `header`. */
+struct evd_sheet_writer evd_export_study_page_start(struct evd_export_stream *stream, struct evd_buffer *out,
+                                                    const char *header);
 void evd_export_study_cells(struct evd_sheet_writer *writer, const struct evd_export_part *part,
                             const struct evd_study *study);
 void evd_export_reviewer_header(struct evd_sheet_writer *writer, const struct evd_export_part *part);

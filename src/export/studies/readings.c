@@ -49,15 +49,8 @@ static void write_row(struct evd_sheet_writer *writer, const struct evd_model_ru
 static bool readings_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
     const struct page *page = call->state;
     struct evd_export_part *part = &stream->part;
-    struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, out);
-    if (!part->has_header) {
-        evd_sheet_start(&stream->sheet, out);
-        evd_export_study_header(&writer, part);
-        evd_sheet_header(&writer,
-                         "runId,model,readAt,outcomeBefore,answer,reason,sentence,failure,secondLook,reviewedBy,note");
-        evd_sheet_end_row(&writer);
-        part->has_header = true;
-    }
+    struct evd_sheet_writer writer = evd_export_study_page_start(
+        stream, out, "runId,model,readAt,outcomeBefore,answer,reason,sentence,failure,secondLook,reviewedBy,note");
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_reading *reading = page->readings[i];
         part->after = (struct evd_study_cursor){.id = reading->run, .added_at = reading->random_key + 1};

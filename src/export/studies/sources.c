@@ -104,14 +104,8 @@ static void write_row(struct evd_sheet_writer *writer, const struct evd_export_p
 static bool sources_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
     const struct page *page = call->state;
     struct evd_export_part *part = &stream->part;
-    struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, out);
-    if (!part->has_header) {
-        evd_sheet_start(&stream->sheet, out);
-        evd_export_study_header(&writer, part);
-        evd_sheet_header(&writer, "status,source,sourceType,counted,result,citationId,importId,importedAt,undone");
-        evd_sheet_end_row(&writer);
-    }
-    part->has_header = true;
+    struct evd_sheet_writer writer = evd_export_study_page_start(
+        stream, out, "status,source,sourceType,counted,result,citationId,importId,importedAt,undone");
     for (size_t i = 0; i < page->count; i++) {
         const struct row *row = &page->rows[i];
         const evd_uuid own = row->record.citation->study;

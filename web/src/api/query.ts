@@ -88,7 +88,7 @@ export const refreshReads = (project?: string) => refresh(([owner]) => !project 
 
 /** The key of the overview behind the menu's badges. */
 export const LATEST_OVERVIEW = 'latest overview';
-/** The key of a model's open differences. Only the pages of its run count them. */
+/** The key of a model's open differences. The pages of its run keep the count current. */
 export const OPEN_DIFFERENCES = 'open differences';
 
 const PROGRESS = '/stages/{stage}/progress';

@@ -1,14 +1,14 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { OPEN_DIFFERENCES, useRead } from '../api/query';
 import { useLatestOverview } from '../components/overview/use-overview';
 import { useInbox } from '../pages/inbox/use-inbox';
 import { countsByPlace } from '../rules/todo';
 import type { Counts } from './menu-model';
+import { useOpenDifferences } from './use-open-differences';
 
 /** The numbers in all badges: the to-do list, and unread notices. They are read again when another `place` opens. */
 export function useMenuCounts(place: string | undefined): Counts {
   const inbox = useInbox();
-  const differences = useRead([OPEN_DIFFERENCES], async () => 0, { enabled: false }).value;
+  const differences = useOpenDifferences();
   // That page reads the overview itself.
   const reads = place !== 'overview';
   const overview = useLatestOverview({ reads });

@@ -100,7 +100,7 @@ export const FAILURES: Record<Schemas['ReadingFailure'], string> = {
   noAbstract: 'The record has no abstract, so it was not sent.',
   tooLong:
     'The prompt or the reply was cut off. Give the model a longer context (in Ollama, OLLAMA_CONTEXT_LENGTH), and start a new run.',
-  refused: 'The service refused to read the text. Another model may read it.',
+  refused: 'The service refused the text, or kept failing on it. Another model may read it.',
   invalid: 'The reply was not in the form that was asked for. If that is frequent, choose another model.',
 };
 

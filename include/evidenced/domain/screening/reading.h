@@ -35,11 +35,12 @@ static inline bool evd_result_is_decided(enum evd_screening_result result) {
 /** What became of the exclusion, given the study's present result. None if the reading questions no exclusion. */
 enum evd_second_look evd_second_look_of(const struct evd_reading *reading, enum evd_screening_result result);
 
-/* The readings of a run that are not hidden. Starts zeroed. */
+/* The readings of a run. Starts zeroed. */
 struct evd_reading_tally {
     int64_t inclusions, retained, exclusions, questioned; /* of readings with an answer */
     int64_t looks[EVD_END_OF_second_look], failures[EVD_END_OF_reading_failure];
     int64_t failed, tokens;
+    int64_t hidden;  /* of studies that are Pending; they are in no other count */
     int64_t last_at; /* of the newest */
 };
 

@@ -57,13 +57,17 @@ static void add_run(const struct evd_reported_run *run, bool is_first, struct ev
     evd_builder_print(builder, is_first ? "A language model " : "In a further run, a language model ");
     add_model(run, builder);
     if (read == 0)
-        evd_builder_print(builder, "was tried for a second reading of abstracts, and gave no answers. ");
+        evd_builder_print(builder, "was tried for a second reading of abstracts%s. ",
+                          tally->hidden == 0 ? ", and gave no answers" : "");
     else
         evd_builder_print(builder, "read the titles and abstracts of %s without seeing the decisions. ",
                           evd_count_text(read, "decided record", "decided records", evd_builder_arena(builder)));
     if (tally->failed > 0)
         evd_builder_print(builder, "It could not read %s. ",
                           evd_count_text(tally->failed, "record", "records", evd_builder_arena(builder)));
+    if (tally->hidden > 0)
+        evd_builder_print(builder, "Not counted here: %s given to it and later merged, removed or reopened. ",
+                          evd_count_text(tally->hidden, "record", "records", evd_builder_arena(builder)));
     if (read == 0) return;
     add_agreement(tally, builder);
     add_second_looks(tally, builder);

@@ -21,6 +21,16 @@ const FAILURE_OF_CODE = new Map<unknown, Reading['failure']>([
   ['content_filter', 'refused'],
 ]);
 
+/** These concern the key, the model or the load, and never one record. */
+const GENERAL_STATUSES = [401, 403, 404, 408, 429];
+
+/** Tests the service without a real record. */
+export const INVENTED: Question = {
+  studyId: '',
+  title: 'A test of the connection',
+  sentences: ['This record reports no study.'],
+};
+
 type ServiceError = { message?: unknown; code?: unknown; type?: unknown };
 
 function adviceFor(status: number, { endpoint, instructions }: Asking, error?: ServiceError): string {
@@ -57,6 +67,12 @@ async function send({ endpoint, instructions, signal }: Asking, question: Questi
   }
 }
 
+/** Does the service respond to another record, and then fail on this one again? Otherwise it may be down. */
+async function failsOnlyOn(asking: Asking, question: Question, status: number): Promise<boolean> {
+  if (question === INVENTED || GENERAL_STATUSES.includes(status)) return false;
+  return (await send(asking, INVENTED)).ok && (await send(asking, question)).status === status;
+}
+
 /** A reading, which may be a failure of this record. Rejects with advice if other records would fail too. */
 export async function askModel(asking: Asking, question: Question): Promise<Reading> {
   const { studyId } = question;
@@ -71,7 +87,10 @@ export async function askModel(asking: Asking, question: Question): Promise<Read
       status === 413 ? 'tooLong' : (FAILURE_OF_CODE.get(reply?.error?.code) ?? FAILURE_OF_CODE.get(reply?.error?.type));
     if (failure) return { studyId, failure };
     const pauseMs = status === 408 || status === 429 || status >= 500 ? PAUSES_MS[attempt] : undefined;
-    if (pauseMs === undefined) throw new Error(adviceFor(status, asking, reply?.error));
+    if (pauseMs === undefined) {
+      if (await failsOnlyOn(asking, question, status)) return { studyId, failure: 'refused' };
+      throw new Error(adviceFor(status, asking, reply?.error));
+    }
     const askedMs = 1000 * Number(response.headers.get('Retry-After')) || 0;
     await asking.pause(Math.min(Math.max(pauseMs, askedMs), LONGEST_PAUSE_MS));
   }

@@ -4,13 +4,11 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useProject } from '../../../api/context';
 import { FAILURES, type Instructions } from '../../../rules/model-reading';
 import { onAbort } from '../../../ui/hooks';
-import { askModel, type Asking, type Endpoint } from './ask-model';
+import { askModel, INVENTED, type Asking, type Endpoint } from './ask-model';
 import { readRun } from './read-run';
 
 /** By member and origin. Only in this tab's memory. */
 const endpoints = new Map<string, Endpoint>();
-
-const INVENTED = { studyId: '', title: 'A test of the connection', sentences: ['This record reports no study.'] };
 
 export type Reader = ReturnType<typeof useReader>;
 
