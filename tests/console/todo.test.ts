@@ -122,7 +122,7 @@ const CASES: Record<TodoKind, Case | null> = {
     },
     remedy: control(/^Include/),
   },
-  conflicts: { arrange: () => voted('include', 'exclude'), remedy: control(/^Resolve/) },
+  conflicts: { arrange: () => voted('include', 'exclude'), remedy: control(/Include/) },
   fullTexts: {
     async arrange() {
       const chain = await Chain.ready(daemon, 1);
