@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import type { Parts } from '../../web/src/pages/manuscript/word-file/parts.js';
+import { blocksOf } from '../../web/src/pages/manuscript/word-file/text.js';
 import { findStaleNumbers, type Mark } from '../../web/src/rules/document/match.js';
 import { mentionsOf, unfoundChanges } from '../../web/src/rules/document/report.js';
 import type { Result, Values } from '../../web/src/rules/document/values.js';
@@ -21,7 +23,13 @@ const valuesOf = (rows: Row[], [found, included]: number[]): Values => ({
 
 const BEFORE = valuesOf(
   [
-    ['Falls', 'total', 'RR', [0.724, 0.581, 0.902], { studies: 9, allStudies: 11, participants: 2480, i2: 33.2 }],
+    [
+      'Falls',
+      'total',
+      'RR',
+      [0.724, 0.581, 0.902],
+      { studies: 9, allStudies: 11, participants: 2480, i2: 33.2, p: 0.031 },
+    ],
     ['Lee 2020', 'study', 'RR', [0.724, 0.581, 0.902]],
     ['Falls, prediction', 'prediction', 'RR', [0.724, 0.412, 1.271]],
     ['Falls, difference', 'absolute', 'difference', [-55.2, -83.8, -19.6], { per: 1000 }],
@@ -34,7 +42,13 @@ const BEFORE = valuesOf(
 );
 const AFTER = valuesOf(
   [
-    ['Falls', 'total', 'RR', [0.813, 0.644, 1.026], { studies: 10, allStudies: 12, participants: 2731, i2: 40.1 }],
+    [
+      'Falls',
+      'total',
+      'RR',
+      [0.813, 0.644, 1.026],
+      { studies: 10, allStudies: 12, participants: 2731, i2: 40.1, p: 0.002 },
+    ],
     ['Lee 2020', 'study', 'RR', [0.724, 0.581, 0.902]],
     ['Falls, prediction', 'prediction', 'RR', [0.813, 0.45, 1.47]],
     ['Falls, difference', 'absolute', 'difference', [-37.4, -71.2, 5.2], { per: 1000 }],
@@ -77,6 +91,19 @@ const CASES: [text: string, ...now: string[]][] = [
   ['Their median age was 19 (12 to 52), and they fell 1 (1 to 1) times.'],
   ['We excluded 14 studies. Fourteen studies included women. The previous review included 14 trials.'],
   ['It had 2480 participants, a 28% lower rate and an RR of 0.72.'],
+  ['Falls – 0.72 (95% CI 0.58 to 0.90)', FALLS],
+  ['Falls—0.81 (95% CI 0.64 to 1.03)'],
+  ['MD - 2.9 (95% CI - 4.8 to - 1.0)'],
+  ['Gait was 2.9 s lower (95% CI -4.8 to -1.0).'],
+  ['It reduced the time by 2.9 s (95% CI -4.8 to -1.0).'],
+  ['It reduced the time (MD 2.9, 95% CI -4.8 to -1.0).', '-2.9 (-4.8 to -1.0)'],
+  ['OR 1.38 (95% CI 1.11 to 1.72)'],
+  ['RR 0.81 (95% CI 0.64 to 1.03; P = 0.03)', 'below 0.01'],
+  ['RR 0.81 (95% CI 0.64 to 1.03) at 9 months across trials'],
+  ['RR 0.81 (95% CI 0.64 to 1.03), but nine trials had a high risk of bias.'],
+  ['Of the 15 included trials, 14 trials were randomised.'],
+  ['Of 10 trials, nine trials favoured exercise (RR 0.81, 95% CI 0.64 to 1.03).'],
+  ['Ten trials reported falls (RR 0.81, 95% CI 0.64 to 1.03; 9 trials).', '10'],
 ];
 
 for (const [text, ...now] of CASES)
@@ -85,6 +112,38 @@ for (const [text, ...now] of CASES)
 test('a result that is cited anywhere is recognised without an anchor', () => {
   const marks = marksIn('It had 2480 participants, a 28% lower rate and an RR of 0.72.', 'RR 0.81 (0.64 to 1.03)');
   assert.deepEqual(marks.map(nowOf), ['2731', '19', '0.81']);
+});
+
+test("another measure or another author's number is not a cited result", () => {
+  const others = [
+    'r = 0.72',
+    'The waist-to-hip ratio was 0.72.',
+    'The mean difference was 0.72.',
+    'Li et al. had RR 0.72.',
+  ];
+  assert.deepEqual(marksIn(...others, 'RR 0.81 (0.64 to 1.03)'), []);
+});
+
+test("one result's old numbers may be another's present ones", () => {
+  const total = (name: string, estimate: number): Row => [name, 'total', 'RR', [estimate, 0.4, 0.9]];
+  const marksOf = (before: Row[], after: Row[]) =>
+    findStaleNumbers(['RR 0.60 (0.40 to 0.90)'], valuesOf(before, []), valuesOf(after, [])).marks.map(nowOf);
+  assert.deepEqual(marksOf([total('Old id', 0.6)], [total('New id', 0.6)]), []);
+  assert.deepEqual(marksOf([total('A', 0.6), total('B', 0.7)], [total('A', 0.5), total('B', 0.6)]), [
+    '0.50 (0.40 to 0.90) or unchanged',
+  ]);
+});
+
+test('a row is read in one pass, with tabs after its cells and line feeds inside them', { timeout: 20_000 }, () => {
+  const element = (localName: string, children: object[], textContent = '') => {
+    children.forEach((child, at) => Object.assign(child, { nextElementSibling: children[at + 1] }));
+    return { localName, firstElementChild: children[0], textContent };
+  };
+  const paragraph = (text: string) => element('p', [element('r', [element('t', [], text)])]);
+  const empty = Array.from({ length: 300_000 }, () => element('tc', []));
+  const row = element('tr', [element('tc', ['a', '', 'b'].map(paragraph)), element('tc', [paragraph('c')]), ...empty]);
+  const [block] = blocksOf({ root: () => row, related: () => undefined } as unknown as Parts);
+  assert.equal(block!.text, `a\n\nb\tc\t${'\t'.repeat(empty.length)}`);
 });
 
 test('a mention has one comment, which says what changed', () => {

@@ -30,6 +30,7 @@ const OPENS_INTERVAL = /(?:[([,;:\t\n]|\bfrom) {0,2}(?:9\d ?%:? )?(?:from |NNT[B
 const NEEDED_WORDS: SignWords = ['NNTH', 'NNTB'];
 const SIGN_WORDS: SignWords[] = [NEEDED_WORDS, ['fewer', 'more'], ['lower', 'higher'], ['less', 'more']];
 const DIRECTION = /\b(?:lower|fewer|less|reduc|decreas)/i;
+const FALLS_BY = new RegExp(String.raw`${DIRECTION.source}[a-z -]* (?:by|of) $`, 'i');
 const OTHER_ANALYSIS = /without|omit|exclu|remov|leav|sensitivity|trim|adjust|earlier|previous/i;
 
 const signWordOf = ({ after, before }: TypedNumber) =>
@@ -66,6 +67,21 @@ function estimateOf(numbers: TypedNumber[], text: string): Estimate {
 }
 
 /**
+ * The estimate as typed, and then with the other sign if its sign is in doubt. The dash of "Falls - 0.72" may be
+ * punctuation, and in "2.9 lower (-4.8 to -1.0)" a word is the minus.
+ */
+function withEitherSign(typed: Estimate): Estimate[] {
+  const [first, estimate] = [typed.numbers[0]!, typed.values[0]!];
+  const isInDoubt =
+    first.dashStart === undefined
+      ? (DIRECTION.test(typed.link) || FALLS_BY.test(first.before)) && typed.values.some(({ value }) => value < 0)
+      : /(?:- |\p{L}-)$/u.test(first.before);
+  if (typed.signWords || !isInDoubt) return [typed];
+  const values = [{ ...estimate, value: -estimate.value }, ...typed.values.slice(1)];
+  return [typed, { ...typed, start: first.start, values }];
+}
+
+/**
  * What the numbers at `at` and after it can be the limits of, the likeliest first. In "0.63 (12 trials; 95% CI 0.50
  * to 0.78)", the estimate is not the nearest number.
  */
@@ -79,7 +95,7 @@ export function estimatesAt(numbers: TypedNumber[], at: number, text: string): E
     return LEVEL.test(text.slice(numbers[at - 1]!.end, lower.start)) || (back === 0 && OPENS_INTERVAL.test(link));
   };
   const firsts = numbers.slice(Math.max(at - 4, 0), at).reverse();
-  return firsts.filter(isLinked).map((first) => estimateOf([first, lower, upper], text));
+  return firsts.filter(isLinked).flatMap((first) => withEitherSign(estimateOf([first, lower, upper], text)));
 }
 
 /** Is the estimate between its limits, whichever signs were lost? */
@@ -145,6 +161,7 @@ function mayBe(result: Result, reading: Reading, typed: Estimate): boolean {
   const [first, limit] = typed.numbers as [TypedNumber, TypedNumber];
   if (typed.values.length === 2) return ['prediction', 'model'].includes(result.kind) && !reading.needs;
   if (result.kind === 'prediction' || reading.needs?.test(first.after) === false) return false;
+  if (reading.isSwapped && namesOtherMeasure(first, result)) return false;
   if (result.kind === 'numberNeeded') return /NNT|needed to (?:treat|harm)/i.test(first.before);
   // "1.24 (2.01 to 0.47)" has lost its signs, unless a word gives the direction.
   if (reading === NEGATED && limit.size > typed.numbers[2]!.size && typed.values.every(({ value }) => value > 0))
@@ -154,10 +171,26 @@ function mayBe(result: Result, reading: Reading, typed: Estimate): boolean {
   return typed.isTelling && (first.decimals > 0 || !measureNamed(result.measure)?.isRatio);
 }
 
-/** The measure that she names just before a number, unless it is ours. */
-export function namesOtherMeasure({ before }: TypedNumber, { measure }: Result): boolean {
-  const named = /\b(RR|OR|HR|RD|SMD|MD|(?:[Rr]isk|[Oo]dds|[Hh]azard) ratio)\b[^\d;()]{0,12}$/.exec(before)?.[1];
-  return named !== undefined && measureNamed(named)?.stored !== measureNamed(measure)?.stored;
+/** The usual names of each stored measure. */
+const MEASURE_NAMES = Object.entries({
+  RR: 'RR|[Rr]isk ratio|[Rr]elative risk',
+  OR: 'OR|[Oo]dds ratio',
+  HR: 'HR|[Hh]azard ratio',
+  IRR: 'IRR|[Rr]ate ratio',
+  RD: 'RD|[Rr]isk difference',
+  SMD: 'SMD|[gd](?= ?=)|[Ss]tandardi[sz]ed mean difference',
+  MD: 'W?MD|[Mm]ean difference',
+  correlation: 'r(?= ?=)',
+  proportion: '[Pp]roportion|[Pp]revalence',
+}).map(([stored, names]) => ({ stored, pattern: new RegExp(String.raw`\b(?:${names})\b[^\d;()]{0,12}$`) }));
+
+/** The stored measure that she names just before a number. */
+export const measureBefore = ({ before }: TypedNumber): string | undefined =>
+  MEASURE_NAMES.find(({ pattern }) => pattern.test(before))?.stored;
+
+export function namesOtherMeasure(number: TypedNumber, { measure }: Result): boolean {
+  const named = measureBefore(number);
+  return named !== undefined && named !== measureNamed(measure)?.stored;
 }
 
 type Entry = Candidate & { rank: number; estimate: number };

@@ -1,5 +1,5 @@
 // What the words beside a single number say that it is.
-import { namesOtherMeasure } from './estimates';
+import { measureBefore, namesOtherMeasure } from './estimates';
 import type { TypedNumber } from './typed-numbers';
 import { measureNamed, type Count, type Result, type Size, type Statistic } from './values';
 
@@ -10,12 +10,14 @@ export type Label = {
   /** It identifies a result that the document cites elsewhere. */
   needsNoAnchor?: boolean;
   isSigned?: boolean;
+  /** It is never 0, so a value that rounds to 0 is given as a bound. */
+  isPositive?: boolean;
 };
 
 /** A noun after the number, with up to three adjectives between them. */
 const counting = (nouns: string) =>
   new RegExp(
-    String.raw`^ (?:(?!(?:of|in|and|or|to|with|were|was|for|from|per|the|more|fewer|other)\b)[a-z-]+,? ){0,3}?(?:${nouns})\b`,
+    String.raw`^ (?:(?!(?:of|in|and|or|to|with|were|was|for|from|per|the|across|among|between|at|on|by|more|fewer|other)\b)[a-z-]+,? ){0,3}?(?:${nouns})\b`,
     'i',
   );
 
@@ -56,13 +58,14 @@ function estimateLabel(number: TypedNumber): Label | undefined {
   if (!MEASURE.test(number.before) || number.decimals === 0 || number.digits < 2) return undefined;
   const factor = /^ ?%/.test(number.after) ? 100 : 1;
   const read = (result: Result) => (namesOtherMeasure(number, result) ? [] : [factor * Number(result.estimate)]);
-  return { name: 'Estimate', read, needsNoAnchor: true, isSigned: true };
+  return { name: 'Estimate', read, needsNoAnchor: measureBefore(number) !== undefined, isSigned: true };
 }
 
 export function labelOf(number: TypedNumber): Label | undefined {
   const { before, after, size, decimals } = number;
   if (THRESHOLD.test(after)) return undefined;
-  for (const [member, name, pattern] of STATISTICS) if (pattern.test(before)) return { name, read: members(member) };
+  for (const [member, name, pattern] of STATISTICS)
+    if (pattern.test(before)) return { name, read: members(member), isPositive: member === 'p' };
   const isCount = decimals === 0 && !/^ ?%/.test(after);
   if (!isCount) return estimateLabel(number);
   const people = { name: 'Participants', read: members('participants', 'allParticipants') };
@@ -108,7 +111,7 @@ const VERBS: Record<string, RegExp> = {
   awaiting_classification: /awaiting/i,
   ongoing_studies: /ongoing/i,
 };
-const OTHER_REVIEW =
+export const OTHER_REVIEW =
   /(?:previous|earlier|prior|another|recent|older)[a-z -]{0,20}(?:review|meta-analys)|et al|colleagues/i;
 /** As in "Seven studies included women". */
 const INCLUDES_SOMETHING = /^[a-z -]{0,30}(?:studies|trials|RCTs) includ(?:ed|e) (?!in\b)[a-z]/i;

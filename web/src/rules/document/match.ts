@@ -21,7 +21,7 @@ import {
   type Entries,
   type Estimate,
 } from './estimates';
-import { countsMeant, labelOf, type Label } from './labels';
+import { countsMeant, labelOf, OTHER_REVIEW, type Label } from './labels';
 import { distance, numbersIn, plainText, type Bracket, type TypedNumber } from './typed-numbers';
 import { historiesOf, holdsNoEffect, type Count, type History, type Result, type Values } from './values';
 
@@ -31,7 +31,7 @@ export type Mark = Passage & {
   state: 'moved' | 'nearMiss';
   /** What the number is, such as "Studies". Empty for an estimate with its limits, and for a count of the flow. */
   label: string;
-  /** The results or counts that it can be. `now` is rounded and turned as she typed it, or "none". */
+  /** The results or counts that it can be. `now` is rounded and turned as she typed it, "none" or "unchanged". */
   subjects: { id: string; name: string; now: string }[];
   /** Marks of one sentence about one estimate have the same. */
   mention: string;
@@ -53,14 +53,25 @@ type Paragraph = { index: number; typed: string; text: string; anchors: Anchor[]
 /** More anchors than this around one number are a table, in which no label is near. */
 const MOST_ANCHORS = 20;
 const MOST_SENTENCE_LENGTH = 2000;
-/** Such a sentence counts something else than the paragraph's result. */
+/** Such a sentence counts something else than the result that is near. */
 const OTHER_TOPIC = /risk of bias|exclu|ongoing|fund|earlier|previous|another|other /i;
+
+/**
+ * Her numbers may be one result's old ones and another's present ones, as when a main analysis comes to equal a
+ * sensitivity analysis. Then both are named, unless the former is gone, as after it was made again with another id.
+ */
+function candidatesOf(old: Entries, current: Entries): Entries {
+  const [oldRank, currentRank] = [old[0]?.rank ?? Infinity, current[0]?.rank ?? Infinity];
+  if (oldRank !== currentRank) return oldRank < currentRank ? old : current;
+  const remaining = old.filter(({ history }) => history.after);
+  const named = new Set(remaining.map(({ history }) => history));
+  return [...remaining, ...current.filter(({ history }) => !named.has(history))];
+}
 
 function anchorOf(estimates: Estimate[], before: Entries, after: Entries): Anchor | undefined {
   for (const estimate of estimates) {
-    const [old, current] = [matches(before, estimate), matches(after, estimate)];
-    const isCurrent = old.length === 0 || (current.length > 0 && current[0]!.rank < old[0]!.rank);
-    if (old.length + current.length > 0) return { estimate, candidates: isCurrent ? current : old };
+    const candidates = candidatesOf(matches(before, estimate), matches(after, estimate));
+    if (candidates.length > 0) return { estimate, candidates };
   }
   const estimate = estimates.find(isPlausible) ?? estimates[0];
   if (!estimate) return undefined;
@@ -141,27 +152,39 @@ function scopesOf({ anchors }: Paragraph): Scopes {
 
 const isOurs = ({ candidates, isNearMiss }: Anchor) => candidates.length > 0 && !isNearMiss;
 
+const anchorsInBracket = ({ bracket }: TypedNumber, scopes: Scopes) =>
+  bracket && (scopes.get(bracket) ?? (bracket.outer && scopes.get(bracket.outer)));
+
 /** Undefined if the number belongs to an estimate that is not ours. */
-function anchorsNear({ bracket, sentence }: TypedNumber, scopes: Scopes, words: string): Anchor[] | undefined {
-  const inBracket = bracket && (scopes.get(bracket) ?? (bracket.outer && scopes.get(bracket.outer)));
+function anchorsNear(number: TypedNumber, scopes: Scopes, words: string): Anchor[] | undefined {
+  const inBracket = anchorsInBracket(number, scopes);
   const all = scopes.get(undefined) ?? [];
-  const near = inBracket ?? scopes.get(sentence) ?? (all.length === 1 ? all : []);
+  const near = inBracket ?? scopes.get(number.sentence) ?? (all.length === 1 ? all : []);
   if (near.length > MOST_ANCHORS || !(inBracket ? near.some(isOurs) : near.every(isOurs))) return undefined;
-  return near === all && OTHER_TOPIC.test(words) ? [] : near.filter(isOurs);
+  return !inBracket && OTHER_TOPIC.test(words) ? [] : near.filter(isOurs);
 }
 
-/** The results that had her number, with their new one. Empty if one has it now, and undefined if none ever did. */
+const unchanged = (histories: History<Result | Count>[]) =>
+  histories.map(({ latest }) => ({ ...latest, now: 'unchanged' }));
+
+function valueText(value: number, decimals: number, { isPositive }: Label): string {
+  const text = fixed(value, decimals);
+  return isPositive && Number(text) === 0 ? `below ${fixed(10 ** -decimals, decimals)}` : text;
+}
+
+/** The results that have her number, or else those that had it, with their new one. Undefined if none ever did. */
 function changedTo(number: TypedNumber, label: Label, histories: History<Result>[]): Mark['subjects'] | undefined {
   const { size, decimals, dashStart } = number;
   const typed = { value: label.isSigned && dashStart !== undefined ? -size : size, decimals };
   const positionIn = (result?: Result) =>
     result ? label.read(result).findIndex((value) => value !== undefined && distance(value, typed) === 0) : -1;
-  if (histories.some(({ after }) => positionIn(after) >= 0)) return [];
+  const current = histories.filter(({ after }) => positionIn(after) >= 0);
+  if (current.length > 0) return unchanged(current);
   const subjects = histories.flatMap(({ before, after, latest }) => {
     const at = positionIn(before);
     const value = after && label.read(after)[at];
     if (at < 0 || (after && value === undefined)) return [];
-    return [{ ...latest, now: value === undefined ? 'none' : fixed(value, decimals) }];
+    return [{ ...latest, now: value === undefined ? 'none' : valueText(value, decimals, label) }];
   });
   return subjects.length > 0 ? subjects : undefined;
 }
@@ -176,7 +199,8 @@ function flowSubjects(number: TypedNumber, words: string, { counts, cited }: Kno
   const same = counts.filter(({ before, after }) => before?.n === number.size || after?.n === number.size);
   const meant = same.length > 0 ? countsMeant(number, same, words) : [];
   for (const { latest } of meant) cited.add(latest.id);
-  if (meant.some(({ after }) => after?.n === number.size)) return [];
+  const current = meant.filter(({ after }) => after?.n === number.size);
+  if (current.length > 0) return unchanged(current);
   return meant.length > 0
     ? meant.map(({ latest, after }) => ({ ...latest, now: String(after?.n ?? 'none') }))
     : undefined;
@@ -191,9 +215,9 @@ function numberMark(paragraph: Paragraph, number: TypedNumber, scopes: Scopes, k
   const label = labelOf(number);
   const anchored = label && changedTo(number, label, historiesIn(anchors));
   const counted = anchored ? undefined : flowSubjects(number, words, known);
-  const mayBeCited = label?.needsNoAnchor && !scopes.has(sentence);
+  const mayBeCited = label?.needsNoAnchor && !scopes.has(sentence) && !OTHER_REVIEW.test(words);
   const subjects = anchored ?? counted ?? (mayBeCited ? changedTo(number, label, known.results) : undefined);
-  if (!subjects?.length) return [];
+  if (!subjects) return [];
   const owner = anchors.find((anchor) => historiesIn([anchor]).some(({ latest }) => latest.id === subjects[0]!.id));
   const span = { start: (label?.isSigned ? number.dashStart : undefined) ?? number.start, end: number.end };
   return [
@@ -207,6 +231,23 @@ function numberMark(paragraph: Paragraph, number: TypedNumber, scopes: Scopes, k
   ];
 }
 
+/**
+ * A paragraph that gives the present count means something else by the old one, as in "Of the 15 included trials, 14
+ * trials were randomised". A number in an estimate's bracket is that estimate's in any case.
+ */
+function staleNumberMarks(paragraph: Paragraph, known: Known): Mark[] {
+  const scopes = scopesOf(paragraph);
+  const found = paragraph.others.flatMap((number) =>
+    numberMark(paragraph, number, scopes, known).map((mark) => ({ number, mark })),
+  );
+  const isCurrent = ({ subjects }: Mark) => subjects[0]!.now === 'unchanged';
+  const keysOf = ({ label, subjects }: Mark) => subjects.map(({ id }) => `${label}:${id}`);
+  const given = new Set(found.flatMap(({ mark }) => (isCurrent(mark) ? keysOf(mark) : [])));
+  return found
+    .filter(({ number, mark }) => anchorsInBracket(number, scopes) || !keysOf(mark).every((key) => given.has(key)))
+    .flatMap(({ mark }) => (isCurrent(mark) ? [] : mark));
+}
+
 /** The marks are in reading order. */
 export function findStaleNumbers(paragraphs: string[], before: Values, after: Values): Findings {
   const histories = historiesOf(before.results, after.results);
@@ -215,13 +256,12 @@ export function findStaleNumbers(paragraphs: string[], before: Values, after: Va
   const results = historiesIn(read.flatMap(({ anchors }) => anchors.filter(isOurs)));
   const cited = new Set(results.map(({ latest }) => latest.id));
   const known = { counts: historiesOf(before.counts, after.counts), results, cited };
-  const marks = read.flatMap((paragraph) => {
-    const scopes = scopesOf(paragraph);
-    return [
+  const marks = read.flatMap((paragraph) =>
+    [
       ...paragraph.anchors.flatMap((anchor) => estimateMark(paragraph, anchor)),
-      ...paragraph.others.flatMap((number) => numberMark(paragraph, number, scopes, known)),
-    ].sort((a, b) => a.start - b.start);
-  });
+      ...staleNumberMarks(paragraph, known),
+    ].sort((a, b) => a.start - b.start),
+  );
   const unmatched = read.flatMap((paragraph) =>
     paragraph.anchors
       .filter(({ candidates }) => candidates.length === 0)

@@ -28,7 +28,7 @@ function namesOf(subjects: Mark['subjects']): string {
 
 function presentOf(now: string): string {
   if (now === 'none') return 'is no longer in the review';
-  return now === 'unchanged' ? 'has not changed' : `is now ${withMinus(now)}`;
+  return now === 'unchanged' ? 'is up to date' : `is now ${withMinus(now)}`;
 }
 
 function linesOf({ state, label, typed, subjects, shift }: Mark): string[] {

@@ -96,7 +96,9 @@ export class Parts {
     const listPath = relationshipsPath(this.mainPath);
     const [list, types] = [this.root(listPath) ?? this.parse(listPath, empty), this.root(CONTENT_TYPES)!];
     // Strict and transitional files differ in how these types begin.
-    const Type = this.relationship('officeDocument', '')!.getAttribute('Type')!.replace(/\w+$/, 'comments');
+    const Type = this.relationship('officeDocument', '')!
+      .getAttribute('Type')!
+      .replace(/officeDocument$/, 'comments');
     append(list, 'Relationship', { Id: 'rIdEvidencedComments', Type, Target: name });
     if (![...types.children].some((each) => each.getAttribute('PartName') === `/${pathOf()}`))
       append(types, 'Override', { PartName: `/${pathOf()}`, ContentType: `${WORD_TYPE}.comments+xml` });

@@ -36,12 +36,15 @@ class Reader {
   private block: Block = { text: '', pieces: [] };
   private pictures: Block[] = [];
   private length = 0;
+  /** The line feed after a cell's paragraph waits for more text, because removing it would copy the whole row. */
+  private lineEnd = '';
 
   end(): void {
     if (this.block.pieces.length > 0) this.blocks.push(this.block);
     for (const picture of this.pictures) this.blocks.push(picture);
     this.block = { text: '', pieces: [] };
     this.pictures = [];
+    this.lineEnd = '';
   }
 
   read(element: Element, depth: number, isInRow: boolean): void {
@@ -52,9 +55,14 @@ class Reader {
     for (let child = element.firstElementChild; child; child = child.nextElementSibling)
       this.read(child, depth + 1, isInRow || name === 'tr');
     const isJoined = name === 'p' && below(element, 'pPr', 'rPr', 'del');
-    if (name === 'tc') this.block.text = `${this.block.text.replace(/\n$/, '')}\t`;
-    else if (name === 'p' && isInRow && !isJoined) this.block.text += '\n';
+    if (name === 'tc') this.separate('\t', '');
+    else if (name === 'p' && isInRow && !isJoined) this.separate(this.lineEnd, '\n');
     else if (name === 'tr' || (name === 'p' && !isJoined)) this.end();
+  }
+
+  private separate(written: string, waiting: string): void {
+    this.block.text += written;
+    this.lineEnd = waiting;
   }
 
   private add(block: Block, element: Element, text: string): Block {
@@ -69,6 +77,7 @@ class Reader {
     const isRaised = attributeOf(below(run, 'rPr', 'vertAlign'), 'val') === 'superscript';
     for (let child = run.firstElementChild; child; child = child.nextElementSibling) {
       const text = textOf(child);
+      if (text) this.separate(this.lineEnd, '');
       this.add(this.block, child, isRaised ? text.replace(/\d/g, (digit) => RAISED_DIGITS[Number(digit)]!) : text);
       const isDrawing = child.localName === 'drawing' || child.localName === 'AlternateContent';
       const description = isDrawing && child.getElementsByTagNameNS('*', 'docPr')[0]?.getAttribute('descr');
