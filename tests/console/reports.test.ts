@@ -1,5 +1,4 @@
 // Reports of one trial, reminders, and the addresses of folded pages.
-import assert from 'node:assert/strict';
 import { Chain } from '../http/support/chain.js';
 import { body } from '../http/support/screening.js';
 import { audit, click, sees } from './browser.js';
