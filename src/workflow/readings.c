@@ -8,6 +8,13 @@ size_t evd_model_runs_read(struct evd_call *call, const struct evd_model_run *co
     return evd_reader_scan_all(call, scan, ret_runs);
 }
 
+static evd_uuid reviewer_at(const struct evd_reading *reading, evd_stamp stamp) {
+    evd_uuid reviewer = evd_uuid_nil();
+    for (size_t i = 0; i < reading->looks.count && reading->looks.items[i].stamp <= stamp; i++)
+        reviewer = reading->looks.items[i].reviewed_by;
+    return reviewer;
+}
+
 static void walk_batch(struct evd_call *call, const struct evd_reading_walk *walk, const struct evd_batch *batch,
                        struct evd_reading_tally *tally) {
     const struct evd_study *studies[EVD_BATCH_RECORDS];
@@ -20,7 +27,7 @@ static void walk_batch(struct evd_call *call, const struct evd_reading_walk *wal
         if (walk->stamp != 0 && reading.base.stamp > walk->stamp) {
             /* Only its review can have changed since it was stored. */
             if (reading.base.version == 1 || reading.read_at > evd_stamp_ms(walk->stamp)) continue;
-            reading.reviewed_by = evd_uuid_nil();
+            reading.reviewed_by = reviewer_at(&reading, walk->stamp);
         }
         if (walk->stamp != 0 && study != NULL) study = evd_screened_study_at(call, walk->workflow, study, walk->stamp);
         const enum evd_screening_result result =

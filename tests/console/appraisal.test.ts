@@ -107,7 +107,7 @@ story('trials with cohorts, under two tools, reach Word', async () => {
   await visit(lead, 'Manuscript');
   const files = [await savedWord(lead), await savedWord(lead, 'Supplement')];
   const text = files
-    .flatMap(paragraphsOf)
+    .flatMap((file) => paragraphsOf(file))
     .map((paragraph) => paragraph.text)
     .join('\n');
   assert.match(text, /Study design: Parallel groups, .*in the domains of RoB 2/);

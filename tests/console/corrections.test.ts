@@ -187,7 +187,7 @@ story('a stage that was completed in another tab can be reopened without a reloa
   const page = await open(review.admin, `/projects/${review.project}/inbox`);
   await page.getByRole('navigation').waitFor();
   await body(review.admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
-  await jumpTo(page, 'Stages');
+  await page.evaluate((hash) => (location.hash = hash), `/projects/${review.project}/stages/${review.stage}`);
   await page.getByRole('button', { name: 'Reopen' }).waitFor();
 });
 

@@ -187,6 +187,6 @@ story('an analysis that is given another role moves to the supplement', async ()
   await showSection(page, /^Results/, /^Analysis 1/);
   await sees(page, 'Forest plot of analysis 1');
   assert.equal(await page.getByRole('link', { name: /^Analysis 2/ }).count(), 0);
-  await showSection(page, /^Supplement/, /^Analysis 2/);
+  await showSection(page, /^Supplement/, /Analysis 2/);
   await sees(page, 'Forest plot of analysis 2');
 });

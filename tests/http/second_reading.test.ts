@@ -147,6 +147,12 @@ test('a later look or reversal does not change the manuscript of the past', asyn
   await look(3);
   assert.match(await text(past), /A reviewer looked at 1 of these again, and reversed none/);
   assert.match(await text('manuscript.md'), /A reviewer looked at these again, and reversed 1/);
+
+  const kept = `manuscript.md?asOf=${JSON.parse(await text('manuscript.json')).cut.asOf}`;
+  await body(admin.post(`${path}/readings/${studies[3]}/review`, { reviewed: true, note: 'No trial.' }));
+  await body(admin.post(`${path}/readings/${studies[3]}/review`, { reviewed: false }));
+  assert.match(await text(kept), /A reviewer looked at these again, and reversed 1/);
+  assert.match(await text('manuscript.md'), /A reviewer looked at 1 of these again/);
 });
 
 test('runs and readings come back with a dump, also after the erasure of who looked again', async () => {

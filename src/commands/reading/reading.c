@@ -194,11 +194,30 @@ static void review_read(struct evd_call *call) {
     read_studies(call, &(struct evd_reading_input){.study = call->ids.study}, 1);
 }
 
+enum { MOST_LOOK_CHANGES = 100 }; /* the bound of reading.looks */
+
+static bool changes_look(const struct evd_review_reading_request *request, const struct evd_reading *stored) {
+    return request->is_reviewed == evd_uuid_is_nil(stored->reviewed_by);
+}
+
 static struct evd_outcome review_refuse(struct evd_call *call) {
     const struct reading_studies *state = call->state;
     const struct read_study *read = &state->studies[0];
     if (state->at.run == NULL || read->stored == NULL) return evd_outcome_of(EVD_NOT_FOUND);
-    return evd_outcome_of(evd_second_look_of(read->stored, read->result) == 0 ? EVD_NOT_FOUND : EVD_OK);
+    if (evd_second_look_of(read->stored, read->result) == 0) return evd_outcome_of(EVD_NOT_FOUND);
+    if (changes_look(call->request, read->stored) && read->stored->looks.count == MOST_LOOK_CHANGES)
+        return evd_size_exceeded(evd_call_arena(call), MOST_LOOK_CHANGES, "changes of one second look");
+    return evd_ok();
+}
+
+static void append_look(struct evd_call *call, struct evd_reading *reading) {
+    const size_t count = reading->looks.count;
+    struct evd_second_look_change *looks =
+        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_second_look_change, count + 1);
+    if (count > 0) memcpy(looks, reading->looks.items, count * sizeof *looks);
+    looks[count] = (struct evd_second_look_change){.stamp = call->stamp, .reviewed_by = reading->reviewed_by};
+    reading->looks.items = looks;
+    reading->looks.count = count + 1;
 }
 
 static void review_derive(struct evd_call *call) {
@@ -206,11 +225,11 @@ static void review_derive(struct evd_call *call) {
     const struct evd_review_reading_request *request = call->request;
     const struct evd_reading *stored = state->studies[0].stored;
     const bool has_new_note = request->note.size_bytes > 0 && !evd_text_equal(request->note, stored->review_note);
-    /* The record's stamp dates the look in exports of the past, so a repeated look must not move it. */
-    if (request->is_reviewed == evd_uuid_is_nil(stored->reviewed_by) || has_new_note) {
+    if (changes_look(request, stored) || has_new_note) {
         struct evd_reading *reading = EVD_CHANGE(call, reading, stored);
         reading->reviewed_by = request->is_reviewed ? call->caller : evd_uuid_nil();
         reading->review_note = request->note;
+        if (changes_look(request, stored)) append_look(call, reading);
         EVD_REPLACE_RECORD(call, reading, reading);
     }
     write_receipt(call);
@@ -219,6 +238,7 @@ static void review_derive(struct evd_call *call) {
 const struct evd_command evd_command_review_reading = {
     READING_COMMAND("ReviewReading", EVD_MODEL_RUN_PATH "/readings/{study}/review", review_reading_request,
                     readings_receipt),
+    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED),
     .read = review_read,
     .refuse = review_refuse,
     .derive = review_derive,

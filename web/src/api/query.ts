@@ -34,12 +34,12 @@ export type ReadOptions = {
 
 /** Responses that were requested before their page could ask, by the hash of its query's key. Each is used once. */
 const earlyReads = new Map<string, Promise<unknown>>();
-addEventListener('hashchange', () => earlyReads.clear());
 
 /** Gives `response` to the first fetch of the query `key` in `project`, unless a command or another page comes first. */
 export function readEarly(project: string, key: unknown[], response: Promise<unknown>): void {
   response.catch(() => {}); // the query reports it
   earlyReads.set(hashKey([project, ...key]), response);
+  addEventListener('hashchange', () => earlyReads.clear(), { once: true });
 }
 
 function takeEarlyRead<T>(queryKey: readonly unknown[]): Promise<T> | undefined {
