@@ -151,6 +151,7 @@ export const PLACES: Record<string, string[]> = {
   Extraction: ['My forms', 'Comparisons'],
   Results: ['Analyses', 'Summary of findings', 'Checks', 'Agreement'],
   Paper: ['Manuscript', 'PRISMA', 'Exports', 'Versions', 'Steps done elsewhere'],
+  Inbox: [],
   Settings: ['Team', 'Project', 'Audit log'],
 };
 

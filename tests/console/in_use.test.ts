@@ -48,5 +48,5 @@ story('a removal that ends later does not lead back to the team', async () => {
   await resume();
   await ended;
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
-  assert.match(page.url(), /\/stages$/);
+  assert.match(page.url(), /\/stages\/[\w-]+$/);
 });

@@ -109,7 +109,7 @@ story('a default pair is independent, except on the one study that a partner ask
   await audit(ada, 'independent-exports');
 
   await openStudy(ada, 'Baker');
-  await sees(card(ada, EXTRACTION), 'Your colleagues’ answers are hidden');
+  await sees(ada, 'Your colleagues’ answers are hidden');
   await audit(ada, 'independent-study');
   await ada.getByRole('button', { name: 'Ask to see this study' }).click();
   await sees(ada.getByRole('alertdialog'), 'is marked as not independent. The methods count it separately');
@@ -120,7 +120,7 @@ story('a default pair is independent, except on the one study that a partner ask
   await sees(card(ada, `Colleagues’ work: ${EXTRACTION}`), 'Less pain');
   await audit(ada, 'independent-asked');
   await openStudy(ada, 'Abbott');
-  await sees(card(ada, EXTRACTION), 'Your colleagues’ answers are hidden');
+  await sees(ada, 'Your colleagues’ answers are hidden');
   await visit(ada, 'Team');
   await sees(ada, `Ada asked to see one study in “${EXTRACTION}”`);
   await audit(ada, 'independent-team');

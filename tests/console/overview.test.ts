@@ -76,11 +76,13 @@ story('completing a stage, and approving a change in it, say what is then open',
   await body(ben.post(`${fullText.path}/change-requests`, { studyId: study, reason: 'Misread', change: { decide } }));
   await visit(page, 'Overview');
   await click(page, 'See the requests');
+  await click(page, 'Open the discussion');
   await sees(page, 'the study is undecided until you reopen the stage');
   await click(page, 'Accept');
+  await sees(page, 'Accepted by you');
+  await visit(page, 'Overview');
   await sees(page, '1 study undecided in a completed stage');
   await audit(page, 'open-after-approval');
-  await visit(page, 'Overview');
   await click(page, 'Reopen the stage');
   await page.getByLabel('Reason for reopening').fill('A conflict');
   await click(page, 'Reopen');

@@ -1,5 +1,6 @@
 // The longest chain of requests, each sent after the one before had ended, until the Overview has its data. The browser
 // has an empty cache and a sign-in cookie. Adds argv[2] ms of latency, and writes the row into the directory argv[3].
+import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Request } from 'playwright-core';
 import { Daemon } from '../http/support/daemon.js';
@@ -45,6 +46,8 @@ try {
   const elapsedMs = Math.round(performance.now() - startMs);
   const requests = [...depths].map(([request, depth]) => ({ depth, path: new URL(request.url()).pathname }));
   console.table(requests);
+  const overviews = [...depths.keys()].filter((request) => /\/overview\?review=true$/.test(request.url()));
+  assert.equal(overviews.length, 1, 'the page must use the early response');
   const needed = [/\/me$/, /\/projects\/[\w-]+$/, /\/stages$/, /\/overview$/];
   const value = Math.max(...needed.map((pattern) => requests.find(({ path }) => pattern.test(path))!.depth));
   const row = { name: 'console-start', value, target: 5, elapsedMs };

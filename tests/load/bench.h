@@ -378,7 +378,7 @@ void bench_savers_free(struct bench_savers *savers);
 struct bench_saves bench_savers_run(const struct bench_setting *setting, const struct bench_savers *savers,
                                     const atomic_bool *is_done);
 
-/** Measure the row limit-save, on a daemon of its own. */
+/** Measure the row limit-save, on a daemon of its own. Nothing on MongoDB. */
 void bench_save_limit(const struct bench_setting *setting);
 
 /** Measure the disk rows, on a daemon of their own. */

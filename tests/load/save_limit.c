@@ -65,7 +65,8 @@ static enum bench_verdict take_any_body(void *self, unsigned client, const struc
 }
 
 void bench_save_limit(const struct bench_setting *setting) {
-    if (!bench_wants(setting, "limit-save")) return;
+    char address[BENCH_ADDRESS_BYTES];
+    if (!bench_wants(setting, "limit-save") || bench_store_address("daemon", address)) return;
     struct bench_savers *savers = bench_savers_new(setting, "limit");
     struct handler *handler = handler_new(setting);
     struct sockaddr_in loopback = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { SAVES_PER_SECOND = 200, QUIET_NS = 400000000, QUIET_SHARE = 20 };
+enum { SAVES_PER_SECOND = 200, QUIET_NS = 400000000, QUIET_SHARE = 20, MOST_WAITS = 1500 };
 
 struct bench_savers *bench_savers_new(const struct bench_setting *setting, const char *name) {
     struct bench_savers *savers = bench_alloc(sizeof *savers);
@@ -45,7 +45,9 @@ static int64_t processor_ns(const struct bench_process *process) {
  */
 static void await_quiet(const struct bench_process *process) {
     int64_t before_ns;
+    unsigned waits = 0;
     do {
+        if (++waits > MOST_WAITS) bench_fail("the daemon is still busy after ten minutes");
         sync();
         before_ns = processor_ns(process);
         (void)nanosleep(&(struct timespec){.tv_nsec = QUIET_NS}, NULL);

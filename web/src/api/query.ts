@@ -35,11 +35,14 @@ export type ReadOptions = {
 /** Responses that were requested before their page could ask, by the hash of its query's key. Each is used once. */
 const earlyReads = new Map<string, Promise<unknown>>();
 
-/** Gives `response` to the first fetch of the query `key` in `project`, unless a command or another page comes first. */
+const EARLY_READ_MS = 3000;
+
+/** Gives `response` to the first fetch of the query `key` in `project`, unless it fails, gets old or a command comes first. */
 export function readEarly(project: string, key: unknown[], response: Promise<unknown>): void {
-  response.catch(() => {}); // the query reports it
-  earlyReads.set(hashKey([project, ...key]), response);
-  addEventListener('hashchange', () => earlyReads.clear(), { once: true });
+  const hash = hashKey([project, ...key]);
+  const drop = () => earlyReads.delete(hash);
+  earlyReads.set(hash, response);
+  response.then(() => setTimeout(drop, EARLY_READ_MS), drop);
 }
 
 function takeEarlyRead<T>(queryKey: readonly unknown[]): Promise<T> | undefined {

@@ -75,7 +75,7 @@ async function explained(response: Response): Promise<Response> {
   // The last release has no code for a member or parameter that it does not know, but it says which one it refuses.
   if (response.status === 400 && !problem?.pointer && (!problem?.parameter || problem.parameter === 'query'))
     return response;
-  return new Response(JSON.stringify({ ...problem, detail: NOT_SAVED }), {
+  return new Response(JSON.stringify({ ...problem, cause: undefined, detail: NOT_SAVED }), {
     status: response.status,
     headers: response.headers,
   });

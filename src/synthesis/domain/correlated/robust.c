@@ -70,9 +70,10 @@ static struct evd_matrix residual_covariance(struct evd_matrix factor, struct ev
     for (size_t i = 0; i < size; i++) {
         double *row = evd_matrix_row(result, i);
         evd_matrix_multiply(product.cells, size, i + 1, size, evd_matrix_row(product, i), row);
-        for (size_t j = 0; j <= i; j++)
-            evd_matrix_row(result, j)[i] = row[j] -=
-                evd_dot_product(evd_matrix_row(block, i) + columns, evd_matrix_row(block, j) + columns, columns);
+        for (size_t j = 0; j <= i; j++) {
+            row[j] -= evd_dot_product(evd_matrix_row(block, i) + columns, evd_matrix_row(block, j) + columns, columns);
+            evd_matrix_row(result, j)[i] = row[j];
+        }
     }
     return result;
 }

@@ -40,7 +40,7 @@ function rowOf(item: Todo, steps: Schemas['Overview']['steps']): Row {
 /** Each row is one link. The first is the page's next step, and looks like a button. */
 export function TodoList({ overview: { steps, todo, complete }, suggestions = [], stopOffers = [] }: Props) {
   const { link, hasRole } = useProject();
-  const extracts = steps.some(({ kind, total }) => kind === 'extraction' && total > 0);
+  const extracts = steps.some(({ kind, total, state }) => kind === 'extraction' && total > 0 && state !== 'done');
   const trials = useLinkOffers(hasRole('admin') && extracts).value?.total ?? 0;
   const stops = stopOffers.map(
     ({ stage, ...offer }): Row => ({ ...offer, key: offer.path, kind: 'stop', icon: 'order', title: stage.name }),

@@ -1,6 +1,7 @@
 /* A memoised step is computed again when any of its inputs differs. */
 #include "../../../domain/forms.h"
 #include "evidenced/base/array.h"
+#include "evidenced/synthesis/domain/analysis/meta.h"
 #include "evidenced/synthesis/domain/results/hints.h"
 #include "synthesis/domain/analysis/mixed_model.h"
 
@@ -38,26 +39,48 @@ START_TEST(the_key_of_a_fit_changes_with_each_input) {
 }
 END_TEST
 
-/* A memo of one value. */
+/* A memo of the last two values. */
 static struct {
-    evd_uuid key;
-    enum evd_hint value;
+    evd_uuid keys[2];
+    char values[2][256];
     size_t put_count;
 } kept;
 
 static bool get(void *self, evd_uuid key, size_t size_bytes, void *ret_value) {
     (void)self;
-    if (!evd_uuid_equal(key, kept.key)) return false;
-    memcpy(ret_value, &kept.value, size_bytes);
+    const size_t at = evd_uuid_equal(key, kept.keys[1]);
+    if (!evd_uuid_equal(key, kept.keys[at])) return false;
+    memcpy(ret_value, kept.values[at], size_bytes);
     return true;
 }
 
 static void put(void *self, evd_uuid key, const void *value, size_t size_bytes) {
     (void)self;
-    kept.key = key;
-    memcpy(&kept.value, value, size_bytes);
-    kept.put_count++;
+    const size_t at = kept.put_count++ % 2;
+    ck_assert_uint_le(size_bytes, sizeof kept.values[at]);
+    kept.keys[at] = key;
+    memcpy(kept.values[at], value, size_bytes);
 }
+
+START_TEST(a_repeated_correlated_fit_takes_its_slow_steps_from_the_memo) {
+    begin();
+    struct evd_meta_row rows[8];
+    for (size_t i = 0; i < EVD_COUNT_OF(rows); i++)
+        rows[i] = (struct evd_meta_row){.study_id = {{(uint8_t)(1 + i / 2)}},
+                                        .sample = 1,
+                                        .data = {.kind = EVD_META_ESTIMATE, .estimate = (double)(i * i % 7), .se = 1}};
+    struct evd_meta_settings settings = {
+        .measure = EVD_META_MD, .model = EVD_META_CORRELATED, .correlation = 0.5, .omits_checks = true};
+    const struct evd_meta_fit plain = evd_meta_analyse(settings, rows, EVD_COUNT_OF(rows), &arena).overall;
+    settings.memo = &(struct evd_memo){.get = get, .put = put};
+    (void)evd_meta_analyse(settings, rows, EVD_COUNT_OF(rows), &arena);
+    const struct evd_meta_fit recalled = evd_meta_analyse(settings, rows, EVD_COUNT_OF(rows), &arena).overall;
+    ck_assert_uint_eq(kept.put_count, 2); /* the variances and the robust adjustment, once each */
+    ck_assert(plain.robust_df > 0 && recalled.robust_df == plain.robust_df);
+    ck_assert(recalled.estimate == plain.estimate && recalled.se == plain.se);
+    end();
+}
+END_TEST
 
 static enum evd_hint hint_of(struct evd_hint_row row) {
     evd_hints_find((struct evd_hint_row *[]){&row}, 1, &(struct evd_memo){.get = get, .put = put}, &arena);
@@ -95,4 +118,5 @@ START_TEST(hints_are_recalled_only_for_the_same_rows) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: memo keys", the_key_of_a_fit_changes_with_each_input, hints_are_recalled_only_for_the_same_rows)
+EVD_TEST_MAIN("domain: memo keys", the_key_of_a_fit_changes_with_each_input,
+              a_repeated_correlated_fit_takes_its_slow_steps_from_the_memo, hints_are_recalled_only_for_the_same_rows)
