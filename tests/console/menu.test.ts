@@ -145,3 +145,9 @@ story('the whole menu and ten studies with long titles fit the screen, also with
   await page.getByRole('group', { name: 'Result' }).waitFor();
   await assertFits('tr[data-index]', 9);
 });
+
+story('somebody who is no member is told so in plain words', async () => {
+  const [review, other] = [await Review.create(daemon), await Review.create(daemon)];
+  const page = await open(other.admin, `/projects/${review.project}`);
+  await sees(page, 'This page does not exist, or you have no access to it.');
+});

@@ -1,5 +1,6 @@
 #include "evidenced/domain/screening/reading.h"
 
+#include "evidenced/base/arena.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/records/keys.h"

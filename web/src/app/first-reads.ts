@@ -10,11 +10,10 @@ export const PROJECT = ['project'];
 
 /** Null if the project does not exist, or the user is no member. */
 export async function readProject(api: ProjectApi) {
-  const [view, stages] = await Promise.all([
-    api.get('', {}).catch(nullIfMissing),
-    api.all('/stages', {}).catch(nullIfMissing),
-  ]);
-  return view && stages && { ...view, stages: inWorkflowOrder(stages) };
+  const stages = api.all('/stages', {});
+  stages.catch(() => {}); // without the project, its failure says nothing more
+  const view = await api.get('', {}).catch(nullIfMissing);
+  return view && { ...view, stages: inWorkflowOrder(await stages) };
 }
 
 /** If the address names a project, requests it at once. The pages would ask only after the user is known. */

@@ -1,4 +1,5 @@
 /* The tables of the summary of findings, each with the paragraph before it. */
+#include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/domain/manuscript/grade/section.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
