@@ -6,6 +6,7 @@ import type { Parts } from '../../web/src/pages/manuscript/word-file/parts.js';
 import { blocksOf } from '../../web/src/pages/manuscript/word-file/text.js';
 import { findStaleNumbers, type Mark } from '../../web/src/rules/document/match.js';
 import { mentionsOf, unfoundChanges } from '../../web/src/rules/document/report.js';
+import { DAY, DOWNLOAD, sourceOf } from '../../web/src/rules/document/source.js';
 import type { Result, Values } from '../../web/src/rules/document/values.js';
 
 type Row = [name: string, kind: string, measure: string, numbers: number[], more?: Partial<Result>];
@@ -69,6 +70,12 @@ const CASES: [text: string, ...now: string[]][] = [
   ['RR0.72 (0.58‒0.90)', FALLS],
   ['Falls\t0.72\t0.58 to 0.90', FALLS],
   ['Falls\t0.72\t0.58\t0.90', FALLS],
+  ['Falls\t4\t1,328\t0.72 (0.58 to 0.90)\t73%\t', FALLS],
+  ['Falls\t4\t1,328\t0.72\t0.58\t0.90\t', FALLS],
+  ['Gait\t4\t2\t5.25 (3.41 to 7.12)\t'],
+  ['Smith found an odds ratio of 0.7 (95% CI 0.6 to 0.9) in 9 cohorts.'],
+  ['Falls were 28% higher (95% CI 10% to 42%).'],
+  ['Falls rose by 28% (95% CI 10% to 42%).'],
   ['The ratio was 0.72 at 12 months (nine trials; 95% confidence interval [CI] 0.58 to 0.90).', FALLS, '10'],
   ['Controls fell more (RR 1.38, 95% CI 1.11 to 1.72).', '1.23 (0.97 to 1.55)'],
   ['Falls were 28% lower (95% CI 10% to 42%).', '19 (-3 to 36)'],
@@ -132,6 +139,88 @@ test("one result's old numbers may be another's present ones", () => {
   assert.deepEqual(marksOf([total('A', 0.6), total('B', 0.7)], [total('A', 0.5), total('B', 0.6)]), [
     '0.50 (0.40 to 0.90) or unchanged',
   ]);
+});
+
+test("counts in a row's cells are no estimate", () => {
+  const { unmatched } = findStaleNumbers(
+    ['4\t1,328\t0.30 (0.08 to 1.15)\t', '4\t2\t5.25 (3.41 to 7.12)\t'],
+    BEFORE,
+    AFTER,
+  );
+  assert.deepEqual(
+    unmatched.map(({ typed }) => typed),
+    ['0.30 (0.08 to 1.15', '5.25 (3.41 to 7.12'],
+  );
+});
+
+const sized = (name: string, estimate: number, studies: number, allStudies: number): Row => [
+  name,
+  'total',
+  'RR',
+  [estimate, 0.4, 0.9],
+  { studies, allStudies, allParticipants: 10 * allStudies },
+];
+
+function commentOn(text: string, before: Row[], after: Row[], isPicture = false): string[] {
+  const { marks } = findStaleNumbers([text], valuesOf(before, []), valuesOf(after, []), () => isPicture);
+  return mentionsOf(marks, () => isPicture).flatMap(({ lines }) => lines);
+}
+
+test('a forest plot with the same total is marked if it has lost a study without events', () => {
+  const [text, before] = ['7 studies. Pooled risk ratio: 0.60 [0.40, 0.90].', [sized('A', 0.6, 7, 9)]];
+  assert.deepEqual(commentOn(text, before, [sized('A', 0.6, 7, 8)], true), [
+    'Replace this figure.',
+    'A has the same total, but now has 8 studies and 80 participants.',
+    'Ignore this if you have already replaced the figure.',
+  ]);
+  assert.deepEqual(commentOn(text, before, [sized('A', 0.6, 7, 8)]), []);
+  assert.deepEqual(commentOn(text, before, before, true), []);
+  assert.deepEqual(commentOn(text, [sized('A', 0.7, 7, 9)], [sized('A', 0.6, 7, 8)], true), []);
+  assert.deepEqual(commentOn(text, [sized('A', 0.6, 8, 9)], [sized('A', 0.6, 7, 8)], true), []);
+});
+
+test('a count names each analysis that has the same total', () => {
+  const same = sized('B', 0.6, 7, 7);
+  assert.deepEqual(
+    commentOn('RR 0.60 (0.40 to 0.90; 7 trials)', [sized('A', 0.6, 7, 7), same], [sized('A', 0.6, 6, 6), same]),
+    ['A; or B', 'For A, Studies: 7 is now 6.', 'For B, Studies: 7 is up to date.'],
+  );
+});
+
+test('an old count that equals another present count is stale, unless its estimate was updated', () => {
+  const comment = (estimate: string) =>
+    commentOn(`In 12 studies, RR ${estimate} (0.40 to 0.90)`, [sized('A', 0.6, 12, 13)], [sized('A', 0.5, 11, 12)]);
+  assert.ok(comment('0.60').includes('Studies: 12 is now 11.'));
+  assert.deepEqual(comment('0.50'), []);
+});
+
+test('new numbers keep her percent signs, separators and decimal points', () => {
+  const marks = marksIn(
+    '28% less likely (95% CI 10% to 42%; 2,480 people)',
+    'RR 0·72 (0·58–0·90; n = 2 480; I² = 33%)',
+  );
+  assert.deepEqual(
+    mentionsOf(marks, () => false).flatMap(({ lines }) => lines.filter((line) => line.includes('is now'))),
+    [
+      '28% less likely (95% CI 10% to 42%) is now 19% (−3% to 36%).',
+      'Participants: 2,480 is now 2,731.',
+      '0·72 (0·58–0·90) is now 0·81 (0·64 to 1·03).',
+      'Participants: 2 480 is now 2 731.',
+      'I²: 33% is now 40%.',
+    ],
+  );
+});
+
+test("her choice of what she wrote from outranks the file's time", () => {
+  const saved = [
+    { id: 'second', asOf: 'June' },
+    { id: 'first', asOf: 'May' },
+  ];
+  assert.equal(sourceOf('first', 'July', saved), 'first');
+  assert.equal(sourceOf(DAY, 'July', saved), DAY);
+  assert.equal(sourceOf(undefined, 'July', saved), DOWNLOAD);
+  assert.equal(sourceOf(undefined, 'May', saved), 'first');
+  assert.equal(sourceOf(DOWNLOAD, undefined, saved), 'second');
 });
 
 test('a row is read in one pass, with tabs after its cells and line feeds inside them', { timeout: 20_000 }, () => {

@@ -7,6 +7,7 @@ import { useAll } from '../../api/query';
 import { hasEnded } from '../../components/prisma/flow-scope';
 import { withheldText } from '../../rules/blinding';
 import { changedConclusions } from '../../rules/document/conclusions';
+import { DAY, DOWNLOAD, sourceOf } from '../../rules/document/source';
 import { dateTime } from '../../rules/format';
 import { Button, Field } from '../../ui/controls';
 import { useAction } from '../../ui/hooks';
@@ -15,9 +16,6 @@ import { Select } from '../../ui/select';
 import { CheckedDocument, type Outcome } from './checked-document';
 
 const library = () => loadLibrary<typeof import('./word-file/library')>('document', 'The reader of Word files');
-
-/** The choices besides the ids of versions. */
-const [DOWNLOAD, DAY] = ['download', 'day'];
 
 export function CheckDocumentPage() {
   const { api } = useProject();
@@ -28,13 +26,11 @@ export function CheckDocumentPage() {
   const [outcome, setOutcome] = useState<Outcome & { withheld?: string }>();
   const action = useAction();
   const saved = [...(versions.value ?? [])].sort((a, b) => b.asOf.localeCompare(a.asOf));
-  const proposed = chosen?.time ? (saved.find(({ asOf }) => asOf === chosen.time)?.id ?? DOWNLOAD) : saved[0]?.id;
-  const source = picked ?? proposed ?? DAY;
+  const source = sourceOf(picked, chosen?.time, saved);
 
   async function choose(file?: File) {
     setOutcome(undefined);
     setChosen(undefined);
-    setPicked(undefined);
     if (file) setChosen({ file, time: await (await library()).sourceTimeOf(file) });
   }
 

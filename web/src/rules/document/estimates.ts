@@ -81,6 +81,13 @@ function withEitherSign(typed: Estimate): Estimate[] {
   return [typed, { ...typed, start: first.start, values }];
 }
 
+/** Limits in two cells rise, and the upper one ends its cell. The cells "4 | 1,328 | 0.30 (0.08 to 1.15)" fail both. */
+function fitsCells({ numbers, values }: Estimate, text: string): boolean {
+  const [lower, upper] = numbers.slice(-2) as [TypedNumber, TypedNumber];
+  if (!text.slice(lower.end, upper.start).includes('\t')) return true;
+  return values.at(-2)!.value <= values.at(-1)!.value && /^[^\d\t]*(?:\t|$)/.test(upper.after);
+}
+
 /**
  * What the numbers at `at` and after it can be the limits of, the likeliest first. In "0.63 (12 trials; 95% CI 0.50
  * to 0.78)", the estimate is not the nearest number.
@@ -95,7 +102,10 @@ export function estimatesAt(numbers: TypedNumber[], at: number, text: string): E
     return LEVEL.test(text.slice(numbers[at - 1]!.end, lower.start)) || (back === 0 && OPENS_INTERVAL.test(link));
   };
   const firsts = numbers.slice(Math.max(at - 4, 0), at).reverse();
-  return firsts.filter(isLinked).flatMap((first) => withEitherSign(estimateOf([first, lower, upper], text)));
+  return firsts
+    .filter(isLinked)
+    .flatMap((first) => withEitherSign(estimateOf([first, lower, upper], text)))
+    .filter((estimate) => fitsCells(estimate, text));
 }
 
 /** Is the estimate between its limits, whichever signs were lost? */
@@ -157,11 +167,30 @@ export function presentText(candidate: Candidate, typed: Estimate, isNearMiss: b
     : written(numbers, typed);
 }
 
+const [LOWER, HIGHER] = ['lower|less|fewer|reduc|decreas|fell|cut', 'higher|more|greater|increas|rais|rose'];
+
+function saysChange({ before, after }: TypedNumber, words: string): boolean {
+  const follows = new RegExp(String.raw`^ ?(?:%|per ?cent) (?:relative |risk ){0,2}(?:${words})`, 'i');
+  const precedes = new RegExp(String.raw`\b(?:${words})[a-z]* (?:[a-z-]+ ){0,5}(?:by|of) (?:about |around )?$`, 'i');
+  return follows.test(after) || (/^ ?(?:%|per ?cent)/.test(after) && precedes.test(before));
+}
+
+/** -1 for "28% lower" or "fell by 28%", 1 for a rise, and 0 if the words give no direction. */
+export const changeSignOf = (number: TypedNumber): number =>
+  saysChange(number, LOWER) ? -1 : saysChange(number, HIGHER) ? 1 : 0;
+
+/** Do her words name another measure, or the opposite direction of a ratio's percentage? */
+function contradicts(first: TypedNumber, result: Result, reading: Reading): boolean {
+  const known = measureNamed(result.measure);
+  if (reading.needs) return !!known?.isRatio && changeSignOf(first) * (Number(result.estimate) - 1) < 0;
+  return (!!known || !!reading.isSwapped) && namesOtherMeasure(first, result);
+}
+
 function mayBe(result: Result, reading: Reading, typed: Estimate): boolean {
   const [first, limit] = typed.numbers as [TypedNumber, TypedNumber];
   if (typed.values.length === 2) return ['prediction', 'model'].includes(result.kind) && !reading.needs;
   if (result.kind === 'prediction' || reading.needs?.test(first.after) === false) return false;
-  if (reading.isSwapped && namesOtherMeasure(first, result)) return false;
+  if (contradicts(first, result, reading)) return false;
   if (result.kind === 'numberNeeded') return /NNT|needed to (?:treat|harm)/i.test(first.before);
   // "1.24 (2.01 to 0.47)" has lost its signs, unless a word gives the direction.
   if (reading === NEGATED && limit.size > typed.numbers[2]!.size && typed.values.every(({ value }) => value > 0))

@@ -1,5 +1,5 @@
 // What the words beside a single number say that it is.
-import { measureBefore, namesOtherMeasure } from './estimates';
+import { changeSignOf, measureBefore, namesOtherMeasure } from './estimates';
 import type { TypedNumber } from './typed-numbers';
 import { measureNamed, type Count, type Result, type Size, type Statistic } from './values';
 
@@ -37,21 +37,14 @@ const MEASURE = new RegExp(
   String.raw`\b(?:RR|OR|HR|IRR|RD|[SW]?MD|[gdr]|ratio|relative risk|difference|proportion|prevalence|estimate)${IS.slice(0, -1)}-?$`,
 );
 const THRESHOLD = /^ ?%? or (?:more|less|higher|lower|greater|above|below)/;
-const [LOWER, HIGHER] = ['lower|less|fewer|reduc|decreas|fell|cut', 'higher|more|greater|increas|rais|rose'];
 
 const members =
   (...names: (Size | Statistic)[]) =>
   (result: Result) =>
     names.map((name) => (result[name] === undefined ? undefined : Number(result[name])));
 
-function saysChange({ before, after }: TypedNumber, words: string): boolean {
-  const follows = new RegExp(String.raw`^ ?(?:%|per ?cent) (?:relative |risk ){0,2}(?:${words})`, 'i');
-  const precedes = new RegExp(String.raw`\b(?:${words})[a-z]* (?:[a-z-]+ ){0,5}(?:by|of) (?:about |around )?$`, 'i');
-  return follows.test(after) || (/^ ?(?:%|per ?cent)/.test(after) && precedes.test(before));
-}
-
 function estimateLabel(number: TypedNumber): Label | undefined {
-  const sign = saysChange(number, LOWER) ? -1 : saysChange(number, HIGHER) ? 1 : 0;
+  const sign = changeSignOf(number);
   const change = ({ measure, estimate }: Result) =>
     measureNamed(measure)?.isRatio ? [sign * 100 * (Number(estimate) - 1)] : [];
   if (sign) return { name: sign < 0 ? '% lower' : '% higher', read: change, needsNoAnchor: true };

@@ -9,6 +9,7 @@
 //
 // A miss is better than a false comment.
 import type { Span } from '../printed/tokens';
+import { count } from '../format';
 import { fixed } from '../rounding';
 import {
   entriesOf,
@@ -28,7 +29,10 @@ import { historiesOf, holdsNoEffect, type Count, type History, type Result, type
 export type Passage = Span & { paragraph: number; typed: string; sentence: Span };
 
 export type Mark = Passage & {
-  state: 'moved' | 'nearMiss';
+  /** `resized` is a picture with the same total as before, but other studies or participants. */
+  state: 'moved' | 'nearMiss' | 'resized';
+  /** Each of its numbers as she typed it, with its percent sign. */
+  formats: string[];
   /** What the number is, such as "Studies". Empty for an estimate with its limits, and for a count of the flow. */
   label: string;
   /** The results or counts that it can be. `now` is rounded and turned as she typed it, "none" or "unchanged". */
@@ -104,7 +108,12 @@ const passageOf = ({ index, typed }: Paragraph, { start, end }: Span, sentence: 
   sentence,
 });
 
+const formatOf = ({ typed }: Paragraph, { start, end, after }: TypedNumber) =>
+  typed.slice(start, end) + (/^ ?%/.exec(after)?.[0] ?? '');
+
 const mentionOf = ({ index }: Paragraph, { start }: Span) => `${index}:${start}`;
+
+const isUnchanged = ({ now }: Mark['subjects'][number]) => now === 'unchanged';
 
 function shiftOf({ before, after }: History<Result>): Mark['shift'] {
   const [was, is] = [before && holdsNoEffect(before), after && holdsNoEffect(after)];
@@ -123,12 +132,33 @@ function estimateMark(paragraph: Paragraph, { estimate, candidates, isNearMiss =
         end: estimate.numbers.at(-1)!.sentence.end,
       }),
       state: isNearMiss ? 'nearMiss' : 'moved',
+      formats: estimate.numbers.map((number) => formatOf(paragraph, number)),
       label: '',
       subjects: candidates.map(({ history: { latest } }, at) => ({ ...latest, now: texts[at] ?? 'unchanged' })),
       mention: mentionOf(paragraph, estimate),
       shift: shifts.size === 1 && !isNearMiss ? [...shifts][0] : undefined,
     },
   ];
+}
+
+const sizeText = ({ studies, allStudies = studies, participants, allParticipants = participants }: Result) =>
+  [
+    ...(allStudies === undefined ? [] : [count(Number(allStudies), 'study', 'studies')]),
+    ...(allParticipants === undefined ? [] : [count(Number(allParticipants), 'participant')]),
+  ].join(' and ');
+
+/**
+ * A forest plot also draws the studies without weight and the participants, which its alternative text omits. If the
+ * text's total or number of studies has changed, those already tell an old picture from a new one.
+ */
+function resizedMark(paragraph: Paragraph, { estimate, candidates }: Anchor): Mark[] {
+  const subjects = candidates.map(({ result, history: { after, latest } }) => {
+    const isResized = after && after.studies === result.studies && sizeText(after) !== sizeText(result);
+    return { ...latest, now: isResized ? sizeText(after) : 'unchanged' };
+  });
+  if (subjects.every(isUnchanged)) return [];
+  const passage = passageOf(paragraph, estimate, estimate.numbers[0]!.sentence);
+  return [{ ...passage, state: 'resized', formats: [], label: '', subjects, mention: mentionOf(paragraph, estimate) }];
 }
 
 type Scopes = Map<Bracket | Span | undefined, Anchor[]>;
@@ -172,22 +202,49 @@ function valueText(value: number, decimals: number, { isPositive }: Label): stri
   return isPositive && Number(text) === 0 ? `below ${fixed(10 ** -decimals, decimals)}` : text;
 }
 
-/** The results that have her number, or else those that had it, with their new one. Undefined if none ever did. */
-function changedTo(number: TypedNumber, label: Label, histories: History<Result>[]): Mark['subjects'] | undefined {
+/**
+ * The result with the present value of her number, or nothing if it never had that number. It may be both an old count
+ * and another present one, as when 12 studies of 13 become 11 of 12. Beside an old estimate, it is the old count.
+ */
+function subjectOf(
+  number: TypedNumber,
+  label: Label,
+  history: History<Result>,
+  isBesideOld: boolean,
+): Mark['subjects'] {
   const { size, decimals, dashStart } = number;
+  const { before, after, latest } = history;
   const typed = { value: label.isSigned && dashStart !== undefined ? -size : size, decimals };
-  const positionIn = (result?: Result) =>
-    result ? label.read(result).findIndex((value) => value !== undefined && distance(value, typed) === 0) : -1;
-  const current = histories.filter(({ after }) => positionIn(after) >= 0);
-  if (current.length > 0) return unchanged(current);
-  const subjects = histories.flatMap(({ before, after, latest }) => {
-    const at = positionIn(before);
-    const value = after && label.read(after)[at];
-    if (at < 0 || (after && value === undefined)) return [];
-    return [{ ...latest, now: value === undefined ? 'none' : valueText(value, decimals, label) }];
-  });
-  return subjects.length > 0 ? subjects : undefined;
+  const isTyped = (value?: number) => value !== undefined && distance(value, typed) === 0;
+  const at = before ? label.read(before).findIndex(isTyped) : -1;
+  const present = after ? label.read(after) : [];
+  const value = present[at];
+  if (isBesideOld && at >= 0 ? isTyped(value) : present.some(isTyped)) return unchanged([history]);
+  if (at < 0 || (after && value === undefined)) return [];
+  return [{ ...latest, now: value === undefined ? 'none' : valueText(value, decimals, label) }];
 }
+
+/**
+ * Each group has the candidates of one estimate, which are all named. Her number is up to date if it is so for a whole
+ * group. Undefined if no result ever had it.
+ */
+function subjectsOf(groups: Mark['subjects'][]): Mark['subjects'] | undefined {
+  const current = groups.filter((group) => group.every(isUnchanged)).flat();
+  const subjects = current.length > 0 ? current : groups.flat();
+  return subjects.length > 0 ? [...new Map(subjects.map((subject) => [subject.id, subject])).values()] : undefined;
+}
+
+const anchoredSubjects = (number: TypedNumber, label: Label, anchors: Anchor[]) =>
+  subjectsOf(
+    anchors.map(({ estimate, candidates }) =>
+      candidates.flatMap((candidate) =>
+        subjectOf(number, label, candidate.history, presentText(candidate, estimate, false) !== undefined),
+      ),
+    ),
+  );
+
+const citedSubjects = (number: TypedNumber, label: Label, histories: History<Result>[]) =>
+  subjectsOf(histories.map((history) => subjectOf(number, label, history, false)));
 
 const historiesIn = (anchors: Anchor[]) => [
   ...new Set(anchors.flatMap(({ candidates }) => candidates.map(({ history }) => history))),
@@ -213,10 +270,10 @@ function numberMark(paragraph: Paragraph, number: TypedNumber, scopes: Scopes, k
   const anchors = anchorsNear(number, scopes, words);
   if (!anchors) return [];
   const label = labelOf(number);
-  const anchored = label && changedTo(number, label, historiesIn(anchors));
+  const anchored = label && anchoredSubjects(number, label, anchors);
   const counted = anchored ? undefined : flowSubjects(number, words, known);
   const mayBeCited = label?.needsNoAnchor && !scopes.has(sentence) && !OTHER_REVIEW.test(words);
-  const subjects = anchored ?? counted ?? (mayBeCited ? changedTo(number, label, known.results) : undefined);
+  const subjects = anchored ?? counted ?? (mayBeCited ? citedSubjects(number, label, known.results) : undefined);
   if (!subjects) return [];
   const owner = anchors.find((anchor) => historiesIn([anchor]).some(({ latest }) => latest.id === subjects[0]!.id));
   const span = { start: (label?.isSigned ? number.dashStart : undefined) ?? number.start, end: number.end };
@@ -224,6 +281,7 @@ function numberMark(paragraph: Paragraph, number: TypedNumber, scopes: Scopes, k
     {
       ...passageOf(paragraph, span, sentence),
       state: 'moved',
+      formats: [formatOf(paragraph, number)],
       label: counted ? '' : label!.name,
       subjects,
       mention: mentionOf(paragraph, owner?.estimate.numbers[0]!.sentence === sentence ? owner.estimate : number),
@@ -240,8 +298,9 @@ function staleNumberMarks(paragraph: Paragraph, known: Known): Mark[] {
   const found = paragraph.others.flatMap((number) =>
     numberMark(paragraph, number, scopes, known).map((mark) => ({ number, mark })),
   );
-  const isCurrent = ({ subjects }: Mark) => subjects[0]!.now === 'unchanged';
-  const keysOf = ({ label, subjects }: Mark) => subjects.map(({ id }) => `${label}:${id}`);
+  const isCurrent = ({ subjects }: Mark) => subjects.every(isUnchanged);
+  const keysOf = (mark: Mark) =>
+    mark.subjects.filter((subject) => isCurrent(mark) || !isUnchanged(subject)).map(({ id }) => `${mark.label}:${id}`);
   const given = new Set(found.flatMap(({ mark }) => (isCurrent(mark) ? keysOf(mark) : [])));
   return found
     .filter(({ number, mark }) => anchorsInBracket(number, scopes) || !keysOf(mark).every((key) => given.has(key)))
@@ -249,19 +308,26 @@ function staleNumberMarks(paragraph: Paragraph, known: Known): Mark[] {
 }
 
 /** The marks are in reading order. */
-export function findStaleNumbers(paragraphs: string[], before: Values, after: Values): Findings {
+export function findStaleNumbers(
+  paragraphs: string[],
+  before: Values,
+  after: Values,
+  isPicture: (paragraph: number) => boolean = () => false,
+): Findings {
   const histories = historiesOf(before.results, after.results);
   const [old, current] = [entriesOf(histories, 'before'), entriesOf(histories, 'after')];
   const read = paragraphs.map((typed, index) => readParagraph(typed, index, old, current));
   const results = historiesIn(read.flatMap(({ anchors }) => anchors.filter(isOurs)));
   const cited = new Set(results.map(({ latest }) => latest.id));
   const known = { counts: historiesOf(before.counts, after.counts), results, cited };
-  const marks = read.flatMap((paragraph) =>
-    [
+  const marks = read.flatMap((paragraph) => {
+    const stale = [
       ...paragraph.anchors.flatMap((anchor) => estimateMark(paragraph, anchor)),
       ...staleNumberMarks(paragraph, known),
-    ].sort((a, b) => a.start - b.start),
-  );
+    ].sort((a, b) => a.start - b.start);
+    if (stale.length > 0 || !isPicture(paragraph.index)) return stale;
+    return paragraph.anchors.flatMap((anchor) => resizedMark(paragraph, anchor));
+  });
   const unmatched = read.flatMap((paragraph) =>
     paragraph.anchors
       .filter(({ candidates }) => candidates.length === 0)

@@ -15,10 +15,24 @@ const SHIFTS = {
 
 const withMinus = (numbers: string) => numbers.replace(/-(?=\d)/g, '−');
 
+const percentSignOf = (format = '') => / ?%$/.exec(format)?.[0] ?? '';
+
 /** A mark ends at its last digit. */
 function closed(typed: string): string {
   const open = /[([](?=[^)\]]*$)/.exec(typed)?.[0];
   return typed.replace(/\s+/g, ' ') + (open === '(' ? ')' : open ? ']' : '');
+}
+
+/** The numbers of `now` with the thousands separator, decimal point and percent sign of hers. */
+function inHerFormat(now: string, formats: string[]): string {
+  let at = 0;
+  return now.replace(/(\d+)(?:\.(\d+))?|∞/g, (all, whole?: string, fraction?: string) => {
+    const format = formats[at++] ?? '';
+    if (!whole) return all;
+    const separator = /\d([,'’\s])\d{3}/.exec(format)?.[1] ?? '';
+    const decimals = fraction ? (format.includes('·') ? '·' : '.') + fraction : '';
+    return whole.replace(/\B(?=(?:\d{3})+$)/g, separator) + decimals + percentSignOf(format);
+  });
 }
 
 function namesOf(subjects: Mark['subjects']): string {
@@ -26,19 +40,26 @@ function namesOf(subjects: Mark['subjects']): string {
   return names.slice(0, MOST_NAMES).join('; or ') + (names.length > MOST_NAMES ? '; or others' : '');
 }
 
-function presentOf(now: string): string {
+function presentOf(now: string, formats: string[]): string {
   if (now === 'none') return 'is no longer in the review';
-  return now === 'unchanged' ? 'is up to date' : `is now ${withMinus(now)}`;
+  return now === 'unchanged' ? 'is up to date' : `is now ${withMinus(inHerFormat(now, formats))}`;
 }
 
-function linesOf({ state, label, typed, subjects, shift }: Mark): string[] {
+function resizedLines({ subjects }: Mark): string[] {
+  const lines = subjects.map(({ name, now }) =>
+    now === 'unchanged' ? `${name} has not changed.` : `${name} has the same total, but now has ${now}.`,
+  );
+  return [...lines.slice(0, MOST_NAMES), 'Ignore this if you have already replaced the figure.'];
+}
+
+function linesOf({ state, label, typed, formats, subjects, shift }: Mark): string[] {
+  const said = (now: string) => presentOf(now, formats);
   const presents = [...new Set(subjects.map(({ now }) => now))];
-  const old = `${label && `${label}: `}${closed(typed)}`;
+  const old = `${label && `${label}: `}${closed(typed + percentSignOf(formats.at(-1)))}`;
   if (state === 'nearMiss')
-    return [`${old} matches no result. Do you mean this one? It ${presents.map(presentOf).join(', or ')}.`];
-  const each = (now: string) => `For ${namesOf(subjects.filter((one) => one.now === now))}, ${old} ${presentOf(now)}.`;
-  const changes =
-    presents.length === 1 ? [`${old} ${presentOf(presents[0]!)}.`] : presents.slice(0, MOST_NAMES).map(each);
+    return [`${old} matches no result. Do you mean this one? It ${presents.map(said).join(', or ')}.`];
+  const each = (now: string) => `For ${namesOf(subjects.filter((one) => one.now === now))}, ${old} ${said(now)}.`;
+  const changes = presents.length === 1 ? [`${old} ${said(presents[0]!)}.`] : presents.slice(0, MOST_NAMES).map(each);
   return shift ? [...changes, SHIFTS[shift]] : changes;
 }
 
@@ -55,6 +76,7 @@ export function mentionsOf(marks: Mark[], isPicture: (paragraph: number) => bool
     lines: [
       ...(isPicture(group[0]!.paragraph) ? ['Replace this figure.'] : []),
       ...group.flatMap((mark, at) => {
+        if (mark.state === 'resized') return resizedLines(mark);
         const names = namesOf(mark.subjects);
         return [...(at > 0 && names === namesOf(group[at - 1]!.subjects) ? [] : [names]), ...linesOf(mark)];
       }),

@@ -49,9 +49,10 @@ export async function checkDocument(file: Blob, before: Values, after: Values): 
   const blocks = blocksOf(parts);
   const texts = blocks.map(({ text }) => text);
   if (texts.join(' ').split(/\d+(?:\.\d+)?/, MOST_NUMBERS).length === MOST_NUMBERS) throw tooLarge();
-  const { marks, unmatched, cited } = findStaleNumbers(texts, before, after);
+  const isPicture = (paragraph: number) => blocks[paragraph]!.isPicture ?? false;
+  const { marks, unmatched, cited } = findStaleNumbers(texts, before, after, isPicture);
   if (marks.length + unmatched.length > MOST_PASSAGES) throw tooLarge();
-  const mentions = mentionsOf(marks, (paragraph) => blocks[paragraph]!.isPicture ?? false).map((mention) => ({
+  const mentions = mentionsOf(marks, isPicture).map((mention) => ({
     ...mention,
     // The estimate, if that has changed.
     place: mention.marks.find(({ label }) => !label) ?? mention.marks[0]!,
