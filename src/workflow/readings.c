@@ -3,16 +3,37 @@
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/screening_history.h"
 
+#include <assert.h>
+
 size_t evd_model_runs_read(struct evd_call *call, const struct evd_model_run *const **ret_runs) {
     const struct evd_scan scan = {.index = EVD_INDEX_model_runs, .limit = EVD_MOST_MODEL_RUNS + 1};
     return evd_reader_scan_all(call, scan, ret_runs);
 }
 
-static evd_uuid reviewer_at(const struct evd_reading *reading, evd_stamp stamp) {
-    evd_uuid reviewer = evd_uuid_nil();
-    for (size_t i = 0; i < reading->looks.count && reading->looks.items[i].stamp <= stamp; i++)
-        reviewer = reading->looks.items[i].reviewed_by;
-    return reviewer;
+enum evd_screening_result evd_reading_result_at_look(struct evd_call *call, const struct evd_model_run *run,
+                                                     const struct evd_workflow *workflow,
+                                                     const struct evd_reading *reading, const struct evd_study *study) {
+    assert(!evd_uuid_is_nil(reading->reviewed_by));
+    if (reading->looks.count == 0) return EVD_SCREENING_PENDING;
+    const evd_stamp stamp = reading->looks.items[reading->looks.count - 1].stamp;
+    return evd_model_run_result(run, workflow, evd_screened_study_at(call, workflow, study, stamp),
+                                evd_call_arena(call));
+}
+
+enum evd_screening_result evd_reading_result(struct evd_call *call, const struct evd_model_run *run,
+                                             const struct evd_workflow *workflow, const struct evd_reading *reading,
+                                             const struct evd_study *study, enum evd_screening_result result) {
+    if (result == EVD_SCREENING_PENDING || result == EVD_SCREENING_EXCLUDED || evd_uuid_is_nil(reading->reviewed_by))
+        return result;
+    const bool was_kept = evd_reading_result_at_look(call, run, workflow, reading, study) == EVD_SCREENING_EXCLUDED;
+    return was_kept ? EVD_SCREENING_EXCLUDED : result;
+}
+
+static void drop_looks_after(struct evd_reading *reading, evd_stamp stamp) {
+    while (reading->looks.count > 0 && reading->looks.items[reading->looks.count - 1].stamp > stamp)
+        reading->looks.count--;
+    const size_t count = reading->looks.count;
+    reading->reviewed_by = count == 0 ? evd_uuid_nil() : reading->looks.items[count - 1].reviewed_by;
 }
 
 static void walk_batch(struct evd_call *call, const struct evd_reading_walk *walk, const struct evd_batch *batch,
@@ -27,14 +48,19 @@ static void walk_batch(struct evd_call *call, const struct evd_reading_walk *wal
         if (walk->stamp != 0 && reading.base.stamp > walk->stamp) {
             /* Only its review can have changed since it was stored. */
             if (reading.base.version == 1 || reading.read_at > evd_stamp_ms(walk->stamp)) continue;
-            reading.reviewed_by = reviewer_at(&reading, walk->stamp);
+            drop_looks_after(&reading, walk->stamp);
         }
         if (walk->stamp != 0 && study != NULL) study = evd_screened_study_at(call, walk->workflow, study, walk->stamp);
         const enum evd_screening_result result =
             evd_model_run_result(walk->run, walk->workflow, study, evd_call_arena(call));
-        evd_reading_tally_add(tally, &reading, result);
+        const enum evd_screening_result reported =
+            evd_reading_result(call, walk->run, walk->workflow, &reading, studies[i], result);
+        evd_reading_tally_add(tally, &reading, reported);
         if (result == EVD_SCREENING_PENDING) continue;
-        walk->visit(walk->self, (struct evd_shown_reading){.reading = &reading, .study = studies[i], .result = result});
+        walk->visit(walk->self, (struct evd_shown_reading){.reading = &reading,
+                                                           .study = studies[i],
+                                                           .result = result,
+                                                           .look = evd_second_look_of(&reading, reported)});
     }
 }
 

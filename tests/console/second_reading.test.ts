@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { askModel } from '../../web/src/pages/screening/second-reading/ask-model.js';
-import { body } from '../http/support/screening.js';
+import { Review } from '../http/support/review.js';
+import { body, Screening } from '../http/support/screening.js';
+import { readAll, startRun } from '../http/support/second_reading.js';
 import { audit, click, closeTab, MARKUP, sees } from './browser.js';
 import { completion, mockModel, NOTE, screenedAlone, SENTENCE, startPilot } from './second_reading.js';
 import type { Reply, Sent } from './second_reading.js';
@@ -108,6 +110,7 @@ story('a pilot, a closed tab, the rest, one reversal, and the paper', async () =
   await click(first, 'Read the other 30');
   await sees(first, 'limits your requests');
   await sees(first, 'It has read 15 more abstracts');
+  assert.equal(await first.locator('.pilot-figures').count(), 0, 'the counts are those from before it went on');
   const page = await first.context().newPage();
   const storage = () => JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie, location.href]);
   assert.ok(!(await first.evaluate(storage)).includes(KEY));
@@ -159,4 +162,37 @@ story('a pilot, a closed tab, the rest, one reversal, and the paper', async () =
   const later = await open(ada, `/projects/${review.project}/team`);
   await later.locator('.count[title="6"]').first().waitFor();
   assert.equal((await body(ada.get(`${screening.path}/model-runs`))).items.length, 1, 'a failed connection is no run');
+});
+
+story('a failure is not read, Undo takes back a skip, and an overrule is confirmed and has no Undo', async () => {
+  const review = await Review.create(daemon, 'Two reviewers');
+  await review.addStudies([0, 1, 2, 3].map((at) => ({ title: `Study n${at}`, abstract: SENTENCE })));
+  const screening = await Screening.add(review, { criteria: 'Trials', agreement: { mode: 'dual' } });
+  for (const voter of [await review.member('reviewer'), await review.member('reviewer')])
+    for (const study of review.studies) await body(screening.decide(voter, study, 'exclude'));
+  const run = await startRun(screening);
+  await readAll(review, run, ({ title }) => (title === 'Study n0' ? { failure: 'refused' } : { answer: 'unsure' }));
+  const page = await open(review.admin, `/projects/${review.project}/second-reading`);
+  await sees(page, 'The model has read 3 of 4 abstracts');
+
+  await click(page, 'Go through these 3');
+  const left = (count: number) => sees(page.locator('.conflict-progress'), `${count} left`);
+  const button = (name: RegExp) => page.locator('.vote-bar').getByRole('button', { name, disabled: false });
+  await button(/^Keep excluded/).click();
+  await left(2);
+  const skipped = page.url();
+  await button(/^Skip/).click();
+  await page.waitForURL((url) => url.href !== skipped);
+  await button(/^Undo/).click();
+  await page.waitForURL(skipped);
+  await left(2);
+
+  await button(/^Include/).click();
+  await click(page.locator('dialog[open]'), 'Cancel');
+  assert.equal((await body(review.admin.get(`${review.path}/model-runs/${run}`))).reversed, 0);
+  await button(/^Include/).click();
+  await click(page.locator('dialog[open]'), 'Overrule');
+  await left(1);
+  await button(/^Include/).waitFor();
+  assert.equal(await button(/^Undo/).count(), 0);
 });

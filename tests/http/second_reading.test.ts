@@ -155,6 +155,45 @@ test('a later look or reversal does not change the manuscript of the past', asyn
   assert.match(await text('manuscript.md'), /A reviewer looked at 1 of these again/);
 });
 
+test('an exclusion that one run kept is reversed only in the run that included it', async () => {
+  const { review, screening, admin, studies, ada, votes, run, text } = await screened(4);
+  const runs = [run, await startRun(screening)];
+  const paths = runs.map((id) => `${review.path}/model-runs/${id}`);
+  const look = (at: number) => body(admin.post(`${paths[at]}/readings/${studies[2]}/review`, { reviewed: true }));
+  for (const id of runs) await readAll(review, id, () => ({ answer: 'unsure' }));
+  await look(0);
+  await body(screening.decide(ada, studies[2]!, 'include', { baseDecision: votes[2] }));
+  await look(1);
+  const reports = await Promise.all(paths.map((path) => body(admin.get(path))));
+  assert.deepEqual(
+    reports.map(({ reversed }) => reversed),
+    [0, 1],
+  );
+  assert.deepEqual(
+    reports.map(({ unreadExclusions }) => unreadExclusions),
+    [0, 0],
+  );
+  const table = await text('readings.csv');
+  assert.match(table, new RegExp(`${runs[0]},.*,kept,`));
+  assert.match(table, new RegExp(`${runs[1]},.*,reversed,`));
+  assert.match(await text('manuscript.md'), /and reversed none[^]*In a further run[^]*and reversed 1/);
+});
+
+test('the manuscript says how many decided records a run did not cover', async () => {
+  const { review, screening, admin, studies, ada, run, path, text } = await screened(6);
+  const readings = [
+    { studyId: studies[0], answer: 'include' },
+    { studyId: studies[1], failure: 'refused' },
+  ];
+  await body(admin.post(`${path}/readings`, { readings }));
+  const past = `manuscript.md?asOf=${JSON.parse(await text('manuscript.json')).cut.asOf}`;
+  await body(screening.decide(ada, studies[5]!, 'exclude'));
+  assert.match(await text('manuscript.md'), /could not read 1 record\. The run did not cover 4 other decided records/);
+  await readAll(review, run, () => ({ answer: 'exclude' }));
+  assert.doesNotMatch(await text('manuscript.md'), /did not cover/);
+  assert.match(await text(past), /did not cover 3 other decided records/);
+});
+
 test('runs and readings come back with a dump, also after the erasure of who looked again', async () => {
   const { review, admin, studies, run, path, text } = await screened(5);
   const rita = await review.member('reconciler');

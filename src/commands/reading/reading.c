@@ -103,6 +103,7 @@ struct read_study {
 struct reading_studies {
     struct evd_path_run at;
     struct read_study *studies;
+    bool has_new_result; /* of a second look: the study's result has changed since the stored one */
 };
 
 static void read_studies(struct evd_call *call, const struct evd_reading_input *inputs, size_t count) {
@@ -192,12 +193,18 @@ const struct evd_command evd_command_add_readings = {
 
 static void review_read(struct evd_call *call) {
     read_studies(call, &(struct evd_reading_input){.study = call->ids.study}, 1);
+    struct reading_studies *state = call->state;
+    const struct read_study *read = &state->studies[0];
+    if (state->at.run == NULL || read->stored == NULL || evd_second_look_of(read->stored, read->result) == 0) return;
+    state->has_new_result =
+        !evd_uuid_is_nil(read->stored->reviewed_by) &&
+        evd_reading_result_at_look(call, state->at.run, state->at.workflow, read->stored, read->study) != read->result;
 }
 
 enum { MOST_LOOK_CHANGES = 100 }; /* the bound of reading.looks */
 
-static bool changes_look(const struct evd_review_reading_request *request, const struct evd_reading *stored) {
-    return request->is_reviewed == evd_uuid_is_nil(stored->reviewed_by);
+static bool changes_look(const struct evd_review_reading_request *request, const struct reading_studies *state) {
+    return state->has_new_result || request->is_reviewed == evd_uuid_is_nil(state->studies[0].stored->reviewed_by);
 }
 
 static struct evd_outcome review_refuse(struct evd_call *call) {
@@ -205,7 +212,7 @@ static struct evd_outcome review_refuse(struct evd_call *call) {
     const struct read_study *read = &state->studies[0];
     if (state->at.run == NULL || read->stored == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     if (evd_second_look_of(read->stored, read->result) == 0) return evd_outcome_of(EVD_NOT_FOUND);
-    if (changes_look(call->request, read->stored) && read->stored->looks.count == MOST_LOOK_CHANGES)
+    if (changes_look(call->request, state) && read->stored->looks.count == MOST_LOOK_CHANGES)
         return evd_size_exceeded(evd_call_arena(call), MOST_LOOK_CHANGES, "changes of one second look");
     return evd_ok();
 }
@@ -225,11 +232,11 @@ static void review_derive(struct evd_call *call) {
     const struct evd_review_reading_request *request = call->request;
     const struct evd_reading *stored = state->studies[0].stored;
     const bool has_new_note = request->note.size_bytes > 0 && !evd_text_equal(request->note, stored->review_note);
-    if (changes_look(request, stored) || has_new_note) {
+    if (changes_look(request, state) || has_new_note) {
         struct evd_reading *reading = EVD_CHANGE(call, reading, stored);
         reading->reviewed_by = request->is_reviewed ? call->caller : evd_uuid_nil();
         reading->review_note = request->note;
-        if (changes_look(request, stored)) append_look(call, reading);
+        if (changes_look(request, state)) append_look(call, reading);
         EVD_REPLACE_RECORD(call, reading, reading);
     }
     write_receipt(call);

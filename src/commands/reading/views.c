@@ -77,7 +77,7 @@ static void add_reading(void *self, struct evd_shown_reading shown) {
     struct report *state = self;
     state->unread -= evd_result_is_decided(shown.result);
     state->unread_exclusions -= shown.result == EVD_SCREENING_EXCLUDED;
-    const enum evd_second_look look = evd_second_look_of(shown.reading, shown.result);
+    const enum evd_second_look look = shown.look;
     size_t *count = look == EVD_SECOND_LOOK_OPEN ? &state->open_count : &state->other_count;
     if (look == EVD_NONE_OF_second_look || *count == MOST_LISTED) return;
     state->differences[state->open_count + state->other_count] =

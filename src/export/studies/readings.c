@@ -6,11 +6,11 @@
 enum { PAGE_RECORDS = 100 };
 
 struct page {
-    const struct evd_workflow *workflow;
     const struct evd_reading *const *readings;
     size_t count;
     const struct evd_study *studies[PAGE_RECORDS];
     const struct evd_model_run *runs[PAGE_RECORDS];
+    enum evd_screening_result results[PAGE_RECORDS];
 };
 
 /* The cursor holds the last reading's run and random key. */
@@ -26,7 +26,15 @@ static void readings_read(struct evd_call *call, const struct evd_export_stream 
         EVD_WANT(call, STUDY, page->readings[i]->study, &page->studies[i]);
         EVD_WANT(call, MODEL_RUN, page->readings[i]->run, &page->runs[i]);
     }
-    page->workflow = evd_workflow_read(call);
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < page->count; i++) {
+        const struct evd_model_run *run = page->runs[i];
+        if (run == NULL) continue;
+        const enum evd_screening_result result =
+            evd_model_run_result(run, workflow, page->studies[i], evd_call_arena(call));
+        page->results[i] = evd_reading_result(call, run, workflow, page->readings[i], page->studies[i], result);
+    }
 }
 
 static void write_row(struct evd_sheet_writer *writer, const struct evd_model_run *run,
@@ -54,12 +62,9 @@ static bool readings_write(struct evd_call *call, struct evd_export_stream *stre
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_reading *reading = page->readings[i];
         part->after = (struct evd_study_cursor){.id = reading->run, .added_at = reading->random_key + 1};
-        if (page->runs[i] == NULL) continue;
-        const enum evd_screening_result result =
-            evd_model_run_result(page->runs[i], page->workflow, page->studies[i], evd_call_arena(call));
-        if (result == EVD_SCREENING_PENDING) continue;
+        if (page->runs[i] == NULL || page->results[i] == EVD_SCREENING_PENDING) continue;
         evd_export_study_cells(&writer, part, page->studies[i]);
-        write_row(&writer, page->runs[i], reading, result);
+        write_row(&writer, page->runs[i], reading, page->results[i]);
         part->records++;
     }
     return page->count == PAGE_RECORDS;

@@ -51,7 +51,7 @@ story('each reply of a pilot is stored as a reading or a named failure', async (
   await startPilot(page, 'random', 'wrong');
   await sees(page, 'does not accept this key');
   await startPilot(page, 'random', KEY);
-  await sees(page, 'The model has read 50 of 55 abstracts');
+  await sees(page, /The model has read \d+ of 55 abstracts/);
   const [run] = (await body(ada.get(`${screening.path}/model-runs`))).items;
   const { inclusions, exclusions, failures, tokens } = await body(ada.get(`${review.path}/model-runs/${run.id}`));
   console.log(`${inclusions + exclusions} answers; failures: ${JSON.stringify(failures)}`);

@@ -107,7 +107,8 @@ export const FAILURES: Record<Schemas['ReadingFailure'], string> = {
 type Report = Schemas['ModelRunReport'];
 
 export const failedCount = ({ failures }: Report): number => failures.reduce((sum, { count }) => sum + count, 0);
-export const readCount = (report: Report): number => report.inclusions + report.exclusions + failedCount(report);
+export const readCount = (report: Report): number => report.inclusions + report.exclusions;
+export const triedCount = (report: Report): number => readCount(report) + failedCount(report);
 
 const roughly = (n: number) => Number(Math.round(n).toPrecision(2));
 
@@ -118,6 +119,6 @@ export function forecastOf(report: Report) {
     questioned: roughly((report.unreadExclusions * report.questioned) / report.exclusions),
     least: roughly(report.expectedLeast),
     most: roughly(report.expectedMost),
-    tokens: roughly((report.unread * report.tokens) / readCount(report)),
+    tokens: roughly((report.unread * report.tokens) / triedCount(report)),
   };
 }

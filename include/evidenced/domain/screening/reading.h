@@ -32,7 +32,7 @@ static inline bool evd_result_is_decided(enum evd_screening_result result) {
     return result == EVD_SCREENING_INCLUDED || result == EVD_SCREENING_EXCLUDED;
 }
 
-/** What became of the exclusion, given the study's present result. None if the reading questions no exclusion. */
+/** What became of the exclusion, given evd_reading_result. None if the reading questions no exclusion. */
 enum evd_second_look evd_second_look_of(const struct evd_reading *reading, enum evd_screening_result result);
 
 /* The readings of a run. Starts zeroed. */
@@ -64,6 +64,7 @@ struct evd_reported_run {
     struct evd_text model, origin, prompt;
     struct evd_texts returned_models; /* the first few names that differ from `model` */
     int64_t started_at;
+    int64_t unread; /* decided studies without a reading */
     struct evd_reading_tally tally;
 };
 

@@ -65,6 +65,10 @@ static void add_run(const struct evd_reported_run *run, bool is_first, struct ev
     if (tally->failed > 0)
         evd_builder_print(builder, "It could not read %s. ",
                           evd_count_text(tally->failed, "record", "records", evd_builder_arena(builder)));
+    if (read > 0 && run->unread > 0)
+        evd_builder_print(
+            builder, "The run did not cover %s. ",
+            evd_count_text(run->unread, "other decided record", "other decided records", evd_builder_arena(builder)));
     if (tally->hidden > 0)
         evd_builder_print(builder, "Not counted here: %s given to it and later merged, removed or reopened. ",
                           evd_count_text(tally->hidden, "record", "records", evd_builder_arena(builder)));

@@ -38,22 +38,29 @@ const OVERRULE_REASON = 'Looked at again, after a language model questioned the 
 
 type Correction = { stage: string; screening: Screening; decision: Decision; isAdmin: boolean };
 
-/** Changes the user's own vote, unless she can settle the outcome herself among several. Otherwise it adjudicates. */
-export async function correct(api: ProjectApi, { stage, screening, decision, isAdmin }: Correction): Promise<void> {
-  const { own, votes = [], outcome, adjudication } = screening.state;
-  const ids = { stage, study: screening.record.id };
+/** The user changes her own vote, unless she can settle the outcome herself among several. Otherwise she adjudicates. */
+export function correctionKind({ state, profile }: Screening, isAdmin: boolean): 'vote' | 'adjudication' | 'overrule' {
+  const { own, votes = [], outcome, adjudication } = state;
   const inForce = outcome?.adjudicationId ? adjudication : undefined;
   const isConflict = outcome?.finalResult === 'Conflict';
-  const maySettle = isAdmin && screening.profile.definition?.agreement.consensus && votes.length > 1 && !isConflict;
-  const path = '/stages/{stage}/studies/{study}';
-  if (own && !inForce && !maySettle)
-    return void (await api.post(`${path}/decision`, ids, { ...decision, baseDecision: own.id }, { refresh: false }));
+  const maySettle = isAdmin && profile.definition?.agreement.consensus && votes.length > 1 && !isConflict;
+  if (own && !inForce && !maySettle) return 'vote';
   const overrules = inForce ? inForce.origin === 'overrule' || !inForce.inputs?.length : !isConflict;
+  return overrules ? 'overrule' : 'adjudication';
+}
+
+export async function correct(api: ProjectApi, { stage, screening, decision, isAdmin }: Correction): Promise<void> {
+  const { own, outcome } = screening.state;
+  const ids = { stage, study: screening.record.id };
+  const kind = correctionKind(screening, isAdmin);
+  const path = '/stages/{stage}/studies/{study}';
+  if (kind === 'vote')
+    return void (await api.post(`${path}/decision`, ids, { ...decision, baseDecision: own!.id }, { refresh: false }));
   const body = {
     ...decision,
-    baseDecision: inForce?.id,
+    baseDecision: outcome?.adjudicationId ?? undefined,
     inputs: outcome?.inputs ?? [],
-    ...(overrules && { overruleReason: OVERRULE_REASON }),
+    ...(kind === 'overrule' && { overruleReason: OVERRULE_REASON }),
   };
   await api.post(`${path}/adjudication`, ids, body, { refresh: false });
 }

@@ -65,7 +65,7 @@ export function LookDesk({ stage, difference, left, status, onDecide, onSkip, on
             sentence={difference.sentence}
             status={status}
             offersMaybe={false}
-            excludeLabel={difference.state === 'reversed' ? undefined : 'Keep excluded'}
+            excludeLabel={screening.state.outcome?.finalResult === 'Included' ? undefined : 'Keep excluded'}
             onDecide={(decision) => onDecide(screening, decision)}
             onSkip={onSkip}
             onUndo={onUndo}

@@ -7,16 +7,24 @@ import { loadScreening, type Screening } from '../../../components/votes/screeni
 import { count } from '../../../rules/format';
 import { readCount } from '../../../rules/model-reading';
 import type { Decision } from '../../../rules/vote';
+import { askToConfirm } from '../../../ui/dialog';
 import { useNavigate } from '../../../ui/hooks';
 import { Empty, Loaded, Note, Page } from '../../../ui/layout';
 import { Into } from '../../../ui/slot';
-import { correct, openAfter, useOpenCount, useRunReport, type Difference } from './differences';
+import { correct, correctionKind, openAfter, useOpenCount, useRunReport, type Difference } from './differences';
 import { LookDesk } from './look-desk';
 import { LookSide } from './look-side';
 
 type Props = { stage: Schemas['StageView']; id: string; study: string };
-/** `before` is the study as it was, for Undo. */
-type Step = { before: Screening; state: Difference['state'] };
+/** What Undo takes back. `before` is the study as it was before a decision; a skip has none. */
+type Step = { study: string; before?: Screening; state: Difference['state'] };
+
+const resultOf = ({ decision }: Decision) => (decision === 'include' ? 'Included' : 'Excluded');
+
+const confirmOverrule = () =>
+  askToConfirm('Overrule the reviewers’ decision?', 'Overrule', [
+    'This cannot be undone, and the manuscript reports it.',
+  ]);
 
 const STATE_OF = { Included: 'reversed', Excluded: 'kept', Conflict: 'conflict', Pending: 'conflict' } as const;
 
@@ -40,11 +48,12 @@ function RunLooks({ stage, id: run, study }: Props) {
   useOpenCount(left);
   const linkTo = (other: string) => link('second-look', stage.id, run, other);
   const runLink = `${link('second-reading', stage.id)}?run=${run}`;
+  const difference = differences.find(({ studyId }) => studyId === study);
   const next = openAfter(differences, study);
 
   /** Returns the study's result, which other votes may have kept from following the decision. */
   async function decideAgain(screening: Screening, decision: Decision) {
-    const wanted = decision.decision === 'include' ? 'Included' : 'Excluded';
+    const wanted = resultOf(decision);
     if (screening.state.outcome?.finalResult === wanted) return wanted;
     await correct(api, { stage: stage.id, screening, decision, isAdmin: hasRole('admin') });
     void refreshReads(api.project);
@@ -62,21 +71,30 @@ function RunLooks({ stage, id: run, study }: Props) {
     api.post('/model-runs/{run}/readings/{study}/review', { run, study: reviewed }, body, { refresh: false });
 
   async function decide(before: Screening, decision: Decision) {
+    const was = before.state.outcome?.finalResult;
+    const overrules = was !== resultOf(decision) && correctionKind(before, hasRole('admin')) === 'overrule';
+    if (overrules && !(await confirmOverrule())) return;
     const result = await decideAgain(before, decision);
     if (result !== 'Pending') await review(study, { reviewed: true, note: decision.notes });
-    setSteps([...steps, { before, state: differences.find(({ studyId }) => studyId === study)!.state }]);
+    // An overrule cannot be withdrawn, and a second one would still be reported.
+    setSteps(was === 'Excluded' && !overrules ? [...steps, { study, before, state: difference!.state }] : []);
     show(study, STATE_OF[result], next ?? study);
   }
 
-  async function undo({ before, state }: Step) {
-    const { id } = before.record;
-    await decideAgain(await loadScreening(api, stage, id), exclusionOf(before));
-    await review(id, { reviewed: state !== 'open' });
+  function skip(to: string) {
+    setSteps([...steps, { study, state: difference!.state }]);
+    navigate(linkTo(to));
+  }
+
+  async function undo({ study: id, before, state }: Step) {
+    if (before) {
+      await decideAgain(await loadScreening(api, stage, id), exclusionOf(before));
+      await review(id, { reviewed: state !== 'open' });
+    }
     setSteps(steps.slice(0, -1));
     show(id, state, id);
   }
 
-  const difference = differences.find(({ studyId }) => studyId === study);
   if (!report.value || !difference)
     return (
       <Page title="Second reading">
@@ -85,7 +103,6 @@ function RunLooks({ stage, id: run, study }: Props) {
     );
   const { value } = report;
   const last = steps.at(-1);
-  const mayUndo = last?.state === 'open' || last?.state === 'kept';
   const status = (
     <span class="stack tight this-run">
       <b>This run</b>
@@ -108,8 +125,8 @@ function RunLooks({ stage, id: run, study }: Props) {
         left={left!}
         status={status}
         onDecide={decide}
-        onSkip={next ? () => navigate(linkTo(next)) : undefined}
-        onUndo={mayUndo ? () => undo(last) : undefined}
+        onSkip={next ? () => skip(next) : undefined}
+        onUndo={last ? () => undo(last) : undefined}
       >
         {difference.state !== 'open' && !next && (
           <Note tone="good">

@@ -43,8 +43,9 @@ export async function readRun({ api, run, asking, most, onRead }: Reader): Promi
     cursor = next ?? undefined;
     async function work() {
       while (queue.length > 0 && errors.length === 0) {
-        waiting.push(await askModel(asking, queue.shift()!));
-        onRead();
+        const reading = await askModel(asking, queue.shift()!);
+        waiting.push(reading);
+        if (!reading.failure) onRead();
         if (waiting.length >= SENT_TOGETHER) await flush();
       }
     }

@@ -2,8 +2,9 @@
 import type { Schemas } from '@evidenced/client';
 import { modelOrigins } from '../../../api/auth';
 import { useProject } from '../../../api/context';
+import { problemOf } from '../../../api/project-api';
 import { count, titleOf } from '../../../rules/format';
-import { failedCount, FAILURES, forecastOf, PILOT_RECORDS, readCount } from '../../../rules/model-reading';
+import { failedCount, FAILURES, forecastOf, PILOT_RECORDS, triedCount } from '../../../rules/model-reading';
 import { useAction } from '../../../ui/hooks';
 import { Badge, ErrorNote } from '../../../ui/layout';
 import { ANSWER_LOOKS } from './differences';
@@ -26,7 +27,9 @@ export function RunCard({ report, reader, onRead }: Props) {
   const forecast = forecastOf(report);
   const isReading = reader.progress !== undefined;
   const mayGoOn = unread > 0 && !report.outdated && modelOrigins().includes(run.origin);
-  const most = readCount(report) < PILOT_RECORDS ? Math.min(PILOT_RECORDS - readCount(report), unread) : unread;
+  const most = triedCount(report) < PILOT_RECORDS ? Math.min(PILOT_RECORDS - triedCount(report), unread) : unread;
+  // The footer says that the criteria have changed.
+  const readError = report.outdated && problemOf(reader.error, 'StaleBase') ? undefined : reader.error;
 
   async function goOn(data: FormData) {
     if (!reader.isConnected(run.origin)) await reader.connect(endpointOf(run.origin, data), run);
@@ -36,41 +39,44 @@ export function RunCard({ report, reader, onRead }: Props) {
   return (
     <form
       class="setup run-card"
-      data-unsaved={isReading || undefined}
       onSubmit={(event) => {
         event.preventDefault();
         const data = new FormData(event.currentTarget);
         void action.run(() => goOn(data));
       }}
     >
-      <div class="stack tight">
-        <div class="pilot-figures">
-          <small>
-            <b>
-              {digits(report.retained)} of {digits(inclusions)}
-            </b>{' '}
-            inclusions kept
-          </small>
-          <small>
-            <b>
-              {digits(report.questioned)} of {digits(report.exclusions)}
-            </b>{' '}
-            exclusions questioned
-          </small>
-          <small>
-            <b>{digits(failedCount(report))}</b> could not be read
-          </small>
+      {isReading ? (
+        <p class="muted">The counts follow when it pauses or ends.</p>
+      ) : (
+        <div class="stack tight">
+          <div class="pilot-figures">
+            <small>
+              <b>
+                {digits(report.retained)} of {digits(inclusions)}
+              </b>{' '}
+              inclusions kept
+            </small>
+            <small>
+              <b>
+                {digits(report.questioned)} of {digits(report.exclusions)}
+              </b>{' '}
+              exclusions questioned
+            </small>
+            <small>
+              <b>{digits(failedCount(report))}</b> could not be read
+            </small>
+          </div>
+          {inclusions > 0 && inclusions < ENOUGH_INCLUSIONS && (
+            <small>{count(inclusions, 'inclusion is', 'inclusions are')} too few to tell how much it would miss.</small>
+          )}
+          {report.failures.map(({ failure, count: records }) => (
+            <small key={failure}>
+              {count(records, 'record')}: {FAILURES[failure]}
+            </small>
+          ))}
         </div>
-        {inclusions > 0 && inclusions < ENOUGH_INCLUSIONS && (
-          <small>{count(inclusions, 'inclusion is', 'inclusions are')} too few to tell how much it would miss.</small>
-        )}
-        {report.failures.map(({ failure, count: records }) => (
-          <small key={failure}>
-            {count(records, 'record')}: {FAILURES[failure]}
-          </small>
-        ))}
-      </div>
-      {report.differences[0] && (
+      )}
+      {!isReading && report.differences[0] && (
         <div>
           <div class="row">
             <h2 class="grow">What it questions</h2>
@@ -89,7 +95,7 @@ export function RunCard({ report, reader, onRead }: Props) {
           </ul>
         </div>
       )}
-      {mayGoOn && (
+      {mayGoOn && !isReading && (
         <div class="stack tight">
           <h2>If it reads the other {digits(unread)}</h2>
           <p class="muted">
@@ -102,11 +108,11 @@ export function RunCard({ report, reader, onRead }: Props) {
             )}
             Your criteria and the abstracts go to {hostOf(run.origin)}. Keep this tab open.
           </p>
-          {!isReading && !reader.isConnected(run.origin) && <EndpointFields />}
+          {!reader.isConnected(run.origin) && <EndpointFields />}
         </div>
       )}
       <footer class="row">
-        <ErrorNote error={action.error ?? reader.error}>What was read is kept.</ErrorNote>
+        <ErrorNote error={action.error ?? readError}>What was read is kept.</ErrorNote>
         <small class="grow">
           {report.outdated
             ? 'The criteria have changed, so this run has ended. The manuscript still reports it.'

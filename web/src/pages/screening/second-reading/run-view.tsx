@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useProject } from '../../../api/context';
 import { count, dateTime } from '../../../rules/format';
-import { readCount } from '../../../rules/model-reading';
+import { readCount, triedCount } from '../../../rules/model-reading';
 import { Download } from '../../../ui/controls';
 import { Loaded, Page } from '../../../ui/layout';
 import { useOpenCount, useRunReport } from './differences';
@@ -19,7 +19,7 @@ export function RunView({ run, reader, onRead, children }: Props) {
   useOpenCount(value?.open);
   const isReading = reader.progress !== undefined;
   const read = value ? readCount(value) : 0;
-  const records = count(read + (value?.unread ?? 0), 'abstract');
+  const records = count(value ? triedCount(value) + value.unread : 0, 'abstract');
   const title = isReading ? 'The model is reading' : `The model has read ${read.toLocaleString('en')} of ${records}`;
   const isPaused = !isReading && value && value.unread > 0 && !value.outdated;
   const paused = isPaused ? ' It has paused, so that you can judge whether to go on.' : '';
@@ -28,7 +28,9 @@ export function RunView({ run, reader, onRead, children }: Props) {
       title={value ? title : 'Second reading'}
       lead={`It did not see your decisions, and it changes none.${paused}`}
     >
-      {isReading && <p role="status">It has read {count(reader.progress!, 'more abstract')}. Keep this tab open.</p>}
+      {isReading && (
+        <p role="status">It has read {count(reader.progress!, 'more abstract')}. Leaving this page pauses it.</p>
+      )}
       {children}
       <Loaded from={report}>
         {(loaded) => (
