@@ -134,7 +134,8 @@ void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_cas
         const struct evd_text heading = evd_text_cut(observed.heading, EVD_FINDING_DETAIL_BYTES);
         explanation = evd_text_cut(observed.detail, EVD_FINDING_DETAIL_BYTES);
         memcpy(whole, heading.bytes, heading.size_bytes);
-        memcpy(whole + heading.size_bytes, ": ", 2);
+        whole[heading.size_bytes] = ':';
+        whole[heading.size_bytes + 1] = ' ';
         memcpy(whole + heading.size_bytes + 2, explanation.bytes, explanation.size_bytes);
         observed.detail = (struct evd_text){whole, heading.size_bytes + 2 + explanation.size_bytes};
     }

@@ -21,8 +21,8 @@ static struct evd_text kept(struct evd_text text, struct evd_arena *arena) {
 
 static void add(struct evd_value_lists *lists, struct evd_result_value value) {
     struct evd_text *const texts[] = {&value.name, &value.estimate, &value.lower, &value.upper,
-                                      &value.p,    &value.i2,       &value.tau2};
-    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+                                      &value.p,    &value.i2,       &value.tau2,  NULL};
+    for (size_t i = 0; texts[i] != NULL; i++)
         *texts[i] = kept(*texts[i], lists->arena);
     const size_t count = lists->view.results.count++;
     if (count == lists->result_capacity) {

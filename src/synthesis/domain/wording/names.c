@@ -221,7 +221,8 @@ bool evd_title_is_file_name(struct evd_text title, struct evd_text file_name) {
 }
 
 bool evd_has_final_mark(struct evd_text text, const char *marks) {
-    return text.size_bytes > 0 && memchr(marks, text.bytes[text.size_bytes - 1], strlen(marks)) != NULL;
+    const struct evd_text all = evd_text_from(marks);
+    return text.size_bytes > 0 && memchr(all.bytes, text.bytes[text.size_bytes - 1], all.size_bytes) != NULL;
 }
 
 size_t evd_line_bullet_bytes(struct evd_text line) {
