@@ -292,7 +292,7 @@ story(
   },
 );
 
-story('somebody who may not correct a study queries it, which takes it out of the plot', async () => {
+story('somebody who may not correct a study queries it, and the plot keeps its answers', async () => {
   const { page, add } = await analysedReview({ consensus: false });
   await add({ Abbott: {}, Baker: {} });
   await firstPlot(page);
@@ -301,7 +301,8 @@ story('somebody who may not correct a study queries it, which takes it out of th
   await enter(page, 'What seems wrong?', 'Table 2 says otherwise');
   await sees(page, 'question an answer');
   await visit(page, 'Analyses');
-  await pooled(page, '1 study');
-  await click(listed(page, 'Baker'), 'Open the study');
+  await pooled(page, '2 studies');
+  await visit(page, 'Inbox');
+  await click(page, 'Open the discussion');
   await sees(page, 'Table 2 says otherwise');
 });

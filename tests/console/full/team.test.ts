@@ -150,7 +150,7 @@ async function searchAndUpdate() {
   await click(ada, 'Update 1 study');
   await card(ada, 'Finished').waitFor();
   await ada.evaluate('history.go(-2)');
-  await sees(ada, 'Ravdahl, H · 2017');
+  await sees(ada, 'Ravdahl 2017');
   await audit(ada, 'study');
   await ada.evaluate('history.go(2)');
   await click(ada, 'Undo');
