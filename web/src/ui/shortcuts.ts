@@ -65,10 +65,21 @@ function shortcutOf(key: string, pressedAt: number): Shortcut | undefined {
   };
 }
 
+/** Keys that only move the focus change nothing, so a page with no others needs no guard against typing. */
+const onlyFocuses = (): boolean => [...bindings].every(({ current }) => current.kind === 'focus');
+
+function focusBy(event: KeyboardEvent, key: string): void {
+  const shortcut = shortcutOf(key, event.timeStamp);
+  if (!shortcut) return;
+  event.preventDefault();
+  shortcut.run();
+}
+
 function onKey(event: KeyboardEvent): void {
   // Autofill sends events without a key.
   if (bindings.size === 0 || !event.key || event.repeat || event.ctrlKey || event.metaKey || event.altKey) return;
   const key = event.key.toLowerCase();
+  if (onlyFocuses()) return focusBy(event, key);
   if (key === 'escape') notice.remove();
   if (key === 'escape' || key === 'tab') keystrokes.end();
   if (!TEXT_KEY.test(key)) return;
