@@ -1,5 +1,6 @@
 #include "../../../support/test.h"
 
+#include "evidenced/base/arena.h"
 #include "evidenced/base/array.h"
 #include "evidenced/domain/screening/reading.h"
 
