@@ -6,7 +6,7 @@
 #include <assert.h>
 
 size_t evd_model_runs_read(struct evd_call *call, const struct evd_model_run *const **ret_runs) {
-    const struct evd_scan scan = {.index = EVD_INDEX_model_runs, .limit = EVD_MOST_MODEL_RUNS + 1};
+    const struct evd_scan scan = {.index = EVD_INDEX_changed_model_runs, .limit = EVD_MOST_MODEL_RUNS + 1};
     return evd_reader_scan_all(call, scan, ret_runs);
 }
 

@@ -8,7 +8,7 @@ import { approve, choose, reconcile } from '../http/support/gold.js';
 import { flatten, outcomeTables } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { asksBeforeClosing, audit, click, failRequests, sees, textbox, visit, jumpTo } from './browser.js';
+import { asksBeforeClosing, audit, click, failRequests, sees, textbox, visit } from './browser.js';
 import { giveReason, submitCorrection } from './reasons.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { studyTab } from './study_page.js';

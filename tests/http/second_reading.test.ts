@@ -66,6 +66,26 @@ test('a batch is refused whole, with its first fault', async () => {
   await admin.refused('InUse', 'DELETE', screening.path);
 });
 
+test('runs are numbered in the order in which they began, whatever their stages', async () => {
+  const { review, screening: first, ada, studies, run, read } = await screened(4);
+  const runs = [run];
+  const stages = [first.stage];
+  for (const name of ['B', 'C', 'D', 'E']) {
+    const screening = await Screening.add(review, { criteria: name, agreement: { mode: 'single' } });
+    await body(screening.decide(ada, studies[0]!, 'exclude'));
+    runs.push(await startRun(screening));
+    stages.push(screening.stage);
+  }
+  for (const each of runs) await readAll(review, each, () => ({ answer: 'unsure' }));
+  const findings: { kind: string; stageId?: string; detail?: string }[] = (await read('/checks')).findings;
+  const detailOf = (stage: string) =>
+    findings.find(({ kind, stageId }) => kind === 'questionedExclusions' && stageId === stage)?.detail;
+  assert.deepEqual(
+    stages.map((stage) => detailOf(stage)?.split(':')[0]),
+    ['Run 1', 'Run 2', 'Run 3', 'Run 4', 'Run 5'],
+  );
+});
+
 test('new criteria end a run', async () => {
   const { review, screening, admin, path } = await screened(2);
   await republishProfile(review, screening.profile, { criteria: 'Large trials', agreement: { mode: 'single' } });

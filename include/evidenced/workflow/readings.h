@@ -5,7 +5,7 @@
 #include "evidenced/domain/screening/reading.h"
 #include "evidenced/runtime/reader.h"
 
-/** All of the project's, by stage and then oldest first. Returns their count. */
+/** All of the project's, oldest first, so that a run keeps its number. Returns their count. */
 size_t evd_model_runs_read(struct evd_call *call, const struct evd_model_run *const **ret_runs);
 
 /** The study's result when the reading's last second look was recorded. The reading must have a reviewer. */
