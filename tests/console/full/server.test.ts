@@ -73,7 +73,7 @@ test('a colleague uses a token, is signed out, returns by a recovery link and is
   await clickMore(row, 'Disable');
   await sees(row, 'No access since');
   await click(laptop, 'Asthma');
-  await sees(laptop, 'You were signed out');
+  await sees(laptop, 'This account is disabled');
   const cy = new Caller(daemon),
     external = ada.getByRole('listitem').filter({ hasText: 'Cy' });
   await cy.ask('PUT', '/v1/me', { body: { name: 'Cy' } });
