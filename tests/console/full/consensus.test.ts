@@ -49,14 +49,18 @@ test(
     await studyTab(page, 'Answers');
     await sees(page, 'The final answers are up to date.');
     await sees(page, 'Compare again');
-    await page.locator('.badge.good', { hasText: 'Final answers' }).waitFor();
+    await studyTab(page, 'Summary');
+    await sees(page.locator('.stage-steps'), 'Final answers');
+    await studyTab(page, 'Answers');
 
     const { versionId } = await body(ada.get(review.session()));
     await body(ada.post(`${review.session()}/withdraw`, { stage: review.stage, baseVersion: versionId, draft: null }));
     await page.reload();
     await sees(page, 'Too few forms are completed to compare again');
     assert.equal(await page.getByRole('link', { name: 'Compare again' }).count(), 0);
-    await page.locator('.badge.warn', { hasText: 'Comparison due' }).waitFor();
+    await studyTab(page, 'Summary');
+    await sees(page.locator('.stage-steps'), 'Comparison due');
+    await studyTab(page, 'Answers');
     await audit(page, 'final-answers-without-forms');
     await page.getByText('Retract the final answers').click();
     await page.getByLabel('Reason').fill('Wrong paper');

@@ -47,6 +47,8 @@ story('each file is imported under its own source, and a retraction shows', asyn
   );
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/studies`);
   await click(page, '[Retracted] Honey for coughs');
+  await page.locator('.badge.bad', { hasText: 'Retracted' }).waitFor();
+  await click(page, 'Details');
   await sees(page, 'Check the publisher’s notice');
   await audit(page, 'study-retracted');
 });
