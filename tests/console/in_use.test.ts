@@ -34,11 +34,11 @@ story('a removal that ends later does not lead back to the team', async () => {
   const review = await Review.ready(daemon, 1);
   const ada = await review.member('reviewer');
   const page = await open(review.admin, `/projects/${review.project}/team?leaving=${ada.id}`);
-  await sees(page, 'Remove and free the rest');
+  await sees(page, 'Remove and pass on the rest');
   const held = new Promise<() => Promise<void>>(
     (resolve) => void page.route('**/operations/*', (route) => resolve(() => route.continue()), { times: 1 }),
   );
-  await click(page, 'Remove and free the rest');
+  await click(page, 'Remove and pass on the rest');
   const resume = await held;
   await page.evaluate(() => void (location.hash = location.hash.replace(/team.*/, 'stages')));
   await sees(page, 'Add a stage');

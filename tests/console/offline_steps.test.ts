@@ -176,7 +176,7 @@ story('a role that was given up is not granted with the next, and a refresh hide
   const rolesOfAda = async () => (await body(ada.get(review.path))).roles;
   for (const name of ['Ada', 'Bo']) {
     await clickMore(row(name), 'Change roles');
-    await row(name).getByLabel('Reconciler').check();
+    await row(name).getByLabel('Resolver').check();
   }
   const reconnect = await failRequests(page, '/members');
   await click(row('Ada'), 'Save roles');
@@ -191,7 +191,7 @@ story('a role that was given up is not granted with the next, and a refresh hide
   await row('Bo').getByRole('button', { name: 'More for Bo' }).waitFor();
   await click(row('Ada'), 'Save roles');
   await sees(row('Ada'), 'changed after you opened it');
-  assert.deepEqual([await row('Ada').getByLabel('Reconciler').isChecked(), await rolesOfAda()], [true, ['observer']]);
+  assert.deepEqual([await row('Ada').getByLabel('Resolver').isChecked(), await rolesOfAda()], [true, ['observer']]);
 });
 
 story('a conflict ends with the decision that was chosen last', async () => {

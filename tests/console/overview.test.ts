@@ -50,7 +50,7 @@ story('a review looks finished only once it is checked, and not while a correcti
   await audit(page, 'overview');
 
   const own = await open(ada, `/projects/${review.project}/conflicts`);
-  await sees(own, 'Reconciler');
+  await sees(own, 'Resolver');
   await visit(own, 'Overview');
   await sees(own, '1 form to finish');
   await audit(own, 'overview-of-reviewer');

@@ -214,7 +214,7 @@ story('a pair adds an outcome, one of them leaves, and a successor finishes it w
   await sees(adas.getByRole('dialog'), 'A successor is asked only for what was added');
   await adas.getByLabel('Successor').selectOption({ label: 'Dee' });
   await audit(adas, 'successor-dialog');
-  await click(adas, 'Remove and free the rest');
+  await click(adas, 'Remove and pass on the rest');
   await sees(adas, 'Their finished work stays');
   await nothingMoved();
 

@@ -153,7 +153,7 @@ const CASES: Record<TodoKind, Case | null> = {
       await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: [] }));
       return { review };
     },
-    remedy: (page) => page.getByRole('button', { name: 'Free the forms' }),
+    remedy: (page) => page.getByRole('button', { name: 'Pass on the forms' }),
   },
   comparisons: { arrange: extracted, remedy: control('Compare') },
   queries: {

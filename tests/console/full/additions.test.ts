@@ -347,10 +347,10 @@ story('the lead stops waiting for a reviewer who stays in another role, and is t
   await republish(review, [...questions, FUNDER], { policy: { completed: 'keepCounted', askAdditions: true } });
   await body(ada.post(`${review.path}/members`, { investigatorId: ben.id, roles: ['reconciler'] }));
   const page = await show(review, ada, 'overview');
-  await page.getByRole('link', { name: 'Free their forms' }).click();
+  await page.getByRole('link', { name: 'Pass on their forms' }).click();
   await sees(page.getByRole('dialog'), 'what was added to 2 completed forms');
   await audit(page, 'additions-leaving');
-  await click(page, 'Free the forms');
+  await click(page, 'Pass on the forms');
   await sees(page, 'Their finished work stays');
   const members: Schemas['MemberView'][] = (await read(review, '/members')).items;
   assert.deepEqual(members.find(({ investigatorId }) => investigatorId === ben.id)!.roles, ['reconciler']);

@@ -41,7 +41,7 @@ story('an older project says who can read what, until strict blinding is turned 
   const project = `/projects/${review.project}`;
   await body(partner.post(`${review.session()}/complete`, review.body({ n: 987654 })));
   const voting = await open(partner, `${project}/screen/${screening.stage}/${review.studies[0]}`);
-  await sees(voting, 'Administrators and reconcilers may see your vote.');
+  await sees(voting, 'Administrators and resolvers may see your vote.');
 
   const page = await open(lead, `${project}/exports`);
   async function answers() {

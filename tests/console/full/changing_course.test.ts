@@ -148,7 +148,7 @@ story('criteria change twice and a colleague leaves, and the numbers are those o
   await sees(lead, '4 votes, 2 completed forms');
   await sees(lead, '1 unfinished form');
   await audit(lead, 'leaving');
-  await click(lead, 'Remove and free the rest');
+  await click(lead, 'Remove and pass on the rest');
   await sees(lead, 'Their finished work stays');
   const team = [lead, bens, cleos];
   assert.deepEqual(await followTodo(team, remediesFor(UNDER_65)), ['forms', 'comparisons']);

@@ -23,7 +23,7 @@ story('a conflict that nobody may settle is announced, and two people become a p
       }),
     );
   await lead.reload();
-  await sees(lead, '1 conflict to resolve, and no member can do that. Invite or appoint a Reconciler');
+  await sees(lead, '1 conflict to resolve, and no member can do that. Invite or appoint a Resolver');
 
   await body(
     review.admin.post(`${review.path}/members`, { investigatorId: cleo.id, roles: ['observer'], base: { version: 1 } }),

@@ -28,14 +28,14 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
   await audit(lead, 'pair-team');
   const ben = await review.member('reviewer'),
     page = await open(ben, link.split('#')[1]!);
-  await sees(page, 'Ada has invited you to “Aspirin” as reviewer and reconciler.');
+  await sees(page, 'Ada has invited you to “Aspirin” as reviewer and resolver.');
   await audit(page, 'pair-invitation');
   for (const [index, study] of review.studies.entries())
     for (const person of index ? [ada, ben] : [ben, ada])
       await body(screening.decide(person, study, person === ada ? 'include' : 'exclude'));
 
   await page.goto(`${daemon.api}/app/#${project}/conflicts`);
-  await sees(page, 'This page needs the Administrator or Reconciler role. Your role is Reviewer.');
+  await sees(page, 'This page needs the Administrator or Resolver role. Your role is Reviewer.');
   await audit(page, 'pair-missing-role');
   await lead.reload();
   await click(lead, 'Add the role');

@@ -94,7 +94,7 @@ async function inviteReviewers() {
     await sees(page, 'Nothing waits for you');
   }
   await clickMore(ada.getByRole('listitem').filter({ hasText: 'Administrator' }), 'Change roles');
-  await question(ada, 'Roles of ada').getByLabel('Reconciler').check();
+  await question(ada, 'Roles of ada').getByLabel('Resolver').check();
   await audit(ada, 'team');
   await click(ada, 'Save roles');
   await sees(ada, `Cleo ${MARKUP}`);

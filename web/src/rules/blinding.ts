@@ -16,7 +16,7 @@ export function whoSeesVotes(isStrict: boolean, agreement?: Schemas['Agreement']
   if (agreement?.mode === 'single') return 'One vote decides each study.';
   return isStrict
     ? 'Others vote without seeing yours. Exceptions are recorded.'
-    : 'Administrators and reconcilers may see your vote.';
+    : 'Administrators and resolvers may see your vote.';
 }
 
 /** What somebody with these roles sees of colleagues' work on open studies. */
@@ -30,7 +30,7 @@ export function whatRolesSee(roles: Schemas['Role'][], isStrict: boolean): strin
 
 /** For a change that opens finished studies again. */
 export const NEWCOMER_ADVICE =
-  'Give whoever reviews finished studies again only the Reviewer role until they are done. An administrator or reconciler could have read the earlier work, so theirs does not count as independent.';
+  'Give whoever reviews finished studies again only the Reviewer role until they are done. An administrator or resolver could have read the earlier work, so theirs does not count as independent.';
 
 /** Why work is hidden from somebody. */
 export const whyHidden = (isReviewer: boolean): string =>
@@ -43,7 +43,7 @@ export function consequencesOfAsking({ study }: Scope, isReviewer: boolean): str
   const effect = `If you then review ${study ? 'this study' : 'one of these studies'} after a colleague, your work is marked as not independent. The methods count it separately, and the agreement leaves it out.`;
   return [
     isReviewer ? effect : `The methods do not change while you do not review. ${effect}`,
-    'Work that is already handed in keeps its mark. Administrators and reconcilers will see that you asked. You cannot undo it.',
+    'Work that is already handed in keeps its mark. Administrators and resolvers will see that you asked. You cannot undo it.',
   ];
 }
 

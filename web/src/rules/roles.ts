@@ -2,7 +2,7 @@ import type { Schemas } from '@evidenced/client';
 
 export const ROLES: Record<Schemas['Role'], string> = {
   reviewer: 'Reviewer',
-  reconciler: 'Reconciler',
+  reconciler: 'Resolver',
   admin: 'Administrator',
   queryReviewer: 'Query reviewer',
   observer: 'Observer',

@@ -31,7 +31,7 @@ export function remedyOf({ kind, step, stageId, studyId, investigatorId }: Todo)
     case 'fullTexts':
       return onPage('Add full texts', 'full-texts');
     case 'leftForms':
-      return onPage('Free their forms', 'team', `team?leaving=${investigatorId}&stays=true`);
+      return onPage('Pass on their forms', 'team', `team?leaving=${investigatorId}&stays=true`);
     case 'unfinished':
       return onPage('Finish your form', 'my-forms', studyId && `extract/${stageId}/${studyId}`);
     case 'additions':

@@ -23,7 +23,7 @@ export function DisclosuresCard() {
     <Card title="Who asked to see colleagues’ work" actions={mayAsk && <AskButton />}>
       {!isStrict && (
         <p class="muted">
-          In this review, administrators and reconcilers need not ask, so nothing records what they saw.{' '}
+          In this review, administrators and resolvers need not ask, so nothing records what they saw.{' '}
           {hasRole('admin') && <a href={link('settings')}>Turn on strict blinding</a>}
         </p>
       )}

@@ -32,12 +32,12 @@ export function PartnerNote() {
   }
 
   if (sizes.includes('team') && !hasThird) {
-    const role = partner ? ` ${name} becomes a Reconciler, which also opens the results and exports.` : '';
+    const role = partner ? ` ${name} becomes a Resolver, which also opens the results and exports.` : '';
     return (
       <Note tone="warn">
         <span class="grow">
           This review expects a third person to decide where reviewers disagree, and has none.{' '}
-          <a href={link('team')}>Invite a Reconciler</a>, or decide together.
+          <a href={link('team')}>Invite a Resolver</a>, or decide together.
         </span>
         <Button
           confirm={`Either of you can then record what you agree. All work is kept.${role}`}
@@ -52,7 +52,7 @@ export function PartnerNote() {
   return (
     <Note>
       <span class="grow">
-        {name} cannot see or resolve conflicts yet. The Reconciler role allows that, and opens the results and exports.
+        {name} cannot see or resolve conflicts yet. The Resolver role allows that, and opens the results and exports.
       </span>
       <Button onClick={addRole}>Add the role</Button>
     </Note>

@@ -18,7 +18,7 @@ export function FormConsensus({ form }: { form: string }) {
     <>
       {value && (
         <Choice checked={value.consensus ?? false} onChange={() => action.run(toggle)}>
-          By consensus: an administrator or reconciler may compare the studies that they extracted
+          By consensus: an administrator or resolver may compare the studies that they extracted
         </Choice>
       )}
       <ErrorNote error={action.error ?? error} />

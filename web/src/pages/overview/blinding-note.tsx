@@ -11,7 +11,7 @@ export function BlindingNote({ steps }: { steps: Step[] }) {
   if (!isStrict)
     return (
       <p class="muted">
-        Administrators and reconcilers can read colleagues’ work before doing their own. To prevent that,{' '}
+        Administrators and resolvers can read colleagues’ work before doing their own. To prevent that,{' '}
         <a href={link('settings')}>turn on strict blinding</a>.
       </p>
     );

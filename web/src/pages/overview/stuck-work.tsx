@@ -20,7 +20,7 @@ export function StuckWork({ steps, todo }: { steps: Step[]; todo: Todo[] }) {
             <p>
               <b>{stepTitle(step, steps)}:</b> {waitingText(step, 'nobody')}, and no member can do that.{' '}
               <a href={link('team')}>
-                {step.waiting.every(needsReconciler) ? 'Invite or appoint a Reconciler' : 'Invite another reviewer'}
+                {step.waiting.every(needsReconciler) ? 'Invite or appoint a Resolver' : 'Invite another reviewer'}
               </a>
               , or <a href={link('stages', step.stageId!)}>change the team size</a> to go on without one.
             </p>

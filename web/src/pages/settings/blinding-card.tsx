@@ -18,7 +18,7 @@ export function BlindingCard() {
   return (
     <Card title="Independent work">
       <p class="muted">
-        Strict blinding is off. Administrators and reconcilers can read colleagues’ answers, and can learn their votes,
+        Strict blinding is off. Administrators and resolvers can read colleagues’ answers, and can learn their votes,
         before they hand in their own. Nothing records that, so the methods cannot call such work independent.
         {archived && ' Unarchive the project to turn it on.'}
       </p>

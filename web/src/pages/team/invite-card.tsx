@@ -19,7 +19,7 @@ type Role = Schemas['Role'];
 const ABILITIES: Record<Role, string> = {
   reviewer: 'Screens studies and extracts data.',
   reconciler: 'Resolves conflicts, compares extractions and exports.',
-  admin: 'Leads the review, and can do what a reconciler does.',
+  admin: 'Leads the review, and can do what a resolver does.',
   queryReviewer: 'Answers queries about final answers.',
   observer: 'Reads the studies and follows the progress.',
 };

@@ -70,7 +70,7 @@ export function LeavingDialog({ member, name, suggestsStaying, onClose, onDone }
               </Note>
             ) : (
               <Form
-                submit={removes ? 'Remove and free the rest' : 'Free the forms'}
+                submit={removes ? 'Remove and pass on the rest' : 'Pass on the forms'}
                 onSubmit={(data) =>
                   run({ base: { version }, keepRoles, successorId: textOf(data, 'successor') || undefined }).then(
                     onDone,

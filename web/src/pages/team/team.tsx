@@ -146,7 +146,7 @@ export function TeamPage() {
     setDone(message);
   }
   return (
-    <Page title="Team" lead="Reviewers screen and extract. Reconcilers and administrators resolve conflicts.">
+    <Page title="Team" lead="Reviewers screen and extract. Resolvers and administrators resolve conflicts.">
       {sharedNames(members).map((name) => (
         <Note key={name} tone="warn">
           More than one member is named “{name}”. One person with two accounts counts as two independent reviewers. If
