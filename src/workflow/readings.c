@@ -3,30 +3,9 @@
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/screening_history.h"
 
-#include <assert.h>
-
 size_t evd_model_runs_read(struct evd_call *call, const struct evd_model_run *const **ret_runs) {
     const struct evd_scan scan = {.index = EVD_INDEX_changed_model_runs, .limit = EVD_MOST_MODEL_RUNS + 1};
     return evd_reader_scan_all(call, scan, ret_runs);
-}
-
-enum evd_screening_result evd_reading_result_at_look(struct evd_call *call, const struct evd_model_run *run,
-                                                     const struct evd_workflow *workflow,
-                                                     const struct evd_reading *reading, const struct evd_study *study) {
-    assert(!evd_uuid_is_nil(reading->reviewed_by));
-    if (reading->looks.count == 0) return EVD_SCREENING_PENDING;
-    const evd_stamp stamp = reading->looks.items[reading->looks.count - 1].stamp;
-    return evd_model_run_result(run, workflow, evd_screened_study_at(call, workflow, study, stamp),
-                                evd_call_arena(call));
-}
-
-enum evd_screening_result evd_reading_result(struct evd_call *call, const struct evd_model_run *run,
-                                             const struct evd_workflow *workflow, const struct evd_reading *reading,
-                                             const struct evd_study *study, enum evd_screening_result result) {
-    if (result == EVD_SCREENING_PENDING || result == EVD_SCREENING_EXCLUDED || evd_uuid_is_nil(reading->reviewed_by))
-        return result;
-    const bool was_kept = evd_reading_result_at_look(call, run, workflow, reading, study) == EVD_SCREENING_EXCLUDED;
-    return was_kept ? EVD_SCREENING_EXCLUDED : result;
 }
 
 static void drop_looks_after(struct evd_reading *reading, evd_stamp stamp) {
@@ -53,8 +32,7 @@ static void walk_batch(struct evd_call *call, const struct evd_reading_walk *wal
         if (walk->stamp != 0 && study != NULL) study = evd_screened_study_at(call, walk->workflow, study, walk->stamp);
         const enum evd_screening_result result =
             evd_model_run_result(walk->run, walk->workflow, study, evd_call_arena(call));
-        const enum evd_screening_result reported =
-            evd_reading_result(call, walk->run, walk->workflow, &reading, studies[i], result);
+        const enum evd_screening_result reported = evd_reading_result(&reading, result);
         evd_reading_tally_add(tally, &reading, reported);
         if (result == EVD_SCREENING_PENDING) continue;
         walk->visit(walk->self, (struct evd_shown_reading){.reading = &reading,

@@ -78,6 +78,8 @@
 #define EVD_LIMIT_LINKED_REPORTS        30     /* linked to one main report */
 #define EVD_LIMIT_LINK_CHANGES          100    /* to one report's link */
 #define EVD_LIMIT_RETRACTION_CHANGES    32     /* earlier statuses that a study remembers */
+#define EVD_LIMIT_YEAR_CHANGES          32     /* earlier years of publication that a study remembers */
+#define EVD_LIMIT_LOOK_CHANGES          100    /* times that one second look is recorded or withdrawn */
 #define EVD_LIMIT_SESSION_HEADS         400    /* sessions on one study's form, withdrawn ones included */
 #define EVD_LIMIT_OPEN_QUERIES          100    /* on one study's form */
 #define EVD_LIMIT_INSTANCE_PAIRS        1000   /* in a resolution */

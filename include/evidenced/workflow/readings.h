@@ -8,19 +8,6 @@
 /** All of the project's, oldest first, so that a run keeps its number. Returns their count. */
 size_t evd_model_runs_read(struct evd_call *call, const struct evd_model_run *const **ret_runs);
 
-/** The study's result when the reading's last second look was recorded. The reading must have a reviewer. */
-enum evd_screening_result evd_reading_result_at_look(struct evd_call *call, const struct evd_model_run *run,
-                                                     const struct evd_workflow *workflow,
-                                                     const struct evd_reading *reading, const struct evd_study *study);
-
-/**
- * The result that the run reports for a study whose own is `result`. They differ only if the run's second look kept
- * the exclusion: that stays Excluded, because a later change was made elsewhere, such as in another run.
- */
-enum evd_screening_result evd_reading_result(struct evd_call *call, const struct evd_model_run *run,
-                                             const struct evd_workflow *workflow, const struct evd_reading *reading,
-                                             const struct evd_study *study, enum evd_screening_result result);
-
 /* A reading that is not hidden. It is freed after the visit, with what the visit allocated in the attempt's arena. */
 struct evd_shown_reading {
     const struct evd_reading *reading;

@@ -3,6 +3,7 @@
 
 #include "evidenced/records/keys.h"
 #include "evidenced/records/level.h"
+#include "evidenced/records/list.h"
 
 #include <assert.h>
 
@@ -58,11 +59,9 @@ static struct evd_outcome start_refuse(struct evd_call *call) {
     if (request->profile_version != profile->published_seq)
         return evd_stale_number(call, "profileVersion", request->profile_version, profile->published_seq);
     if (state->run_count >= EVD_MOST_MODEL_RUNS)
-        return (struct evd_outcome){
-            .code = EVD_SIZE_LIMIT_EXCEEDED,
-            .detail = evd_text_print(evd_call_arena(call), "A project can have %d runs.", EVD_MOST_MODEL_RUNS)};
-    if (evd_text_is_blank(request->model)) return evd_invalid(call, "/model", EVD_ERROR_BLANK_VALUE);
-    if (evd_text_is_blank(request->prompt)) return evd_invalid(call, "/prompt", EVD_ERROR_BLANK_VALUE);
+        return evd_size_exceeded(evd_call_arena(call), EVD_MOST_MODEL_RUNS, "runs in a project");
+    if (evd_text_is_blank(request->model)) return evd_invalid(call, "/model", EVD_ERROR_EMPTY);
+    if (evd_text_is_blank(request->prompt)) return evd_invalid(call, "/prompt", EVD_ERROR_EMPTY);
     return evd_text_is_origin(request->origin) ? evd_ok() : evd_invalid(call, "/origin", EVD_ERROR_NOT_AN_ORIGIN);
 }
 
@@ -103,7 +102,6 @@ struct read_study {
 struct reading_studies {
     struct evd_path_run at;
     struct read_study *studies;
-    bool has_new_result; /* of a second look: the study's result has changed since the stored one */
 };
 
 static void read_studies(struct evd_call *call, const struct evd_reading_input *inputs, size_t count) {
@@ -193,18 +191,12 @@ const struct evd_command evd_command_add_readings = {
 
 static void review_read(struct evd_call *call) {
     read_studies(call, &(struct evd_reading_input){.study = call->ids.study}, 1);
-    struct reading_studies *state = call->state;
-    const struct read_study *read = &state->studies[0];
-    if (state->at.run == NULL || read->stored == NULL || evd_second_look_of(read->stored, read->result) == 0) return;
-    state->has_new_result =
-        !evd_uuid_is_nil(read->stored->reviewed_by) &&
-        evd_reading_result_at_look(call, state->at.run, state->at.workflow, read->stored, read->study) != read->result;
 }
 
-enum { MOST_LOOK_CHANGES = 100 }; /* the bound of reading.looks */
-
 static bool changes_look(const struct evd_review_reading_request *request, const struct reading_studies *state) {
-    return state->has_new_result || request->is_reviewed == evd_uuid_is_nil(state->studies[0].stored->reviewed_by);
+    const struct read_study *read = &state->studies[0];
+    if (evd_uuid_is_nil(read->stored->reviewed_by)) return request->is_reviewed;
+    return !request->is_reviewed || evd_reading_result_at_look(read->stored) != read->result;
 }
 
 static struct evd_outcome review_refuse(struct evd_call *call) {
@@ -212,19 +204,9 @@ static struct evd_outcome review_refuse(struct evd_call *call) {
     const struct read_study *read = &state->studies[0];
     if (state->at.run == NULL || read->stored == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     if (evd_second_look_of(read->stored, read->result) == 0) return evd_outcome_of(EVD_NOT_FOUND);
-    if (changes_look(call->request, state) && read->stored->looks.count == MOST_LOOK_CHANGES)
-        return evd_size_exceeded(evd_call_arena(call), MOST_LOOK_CHANGES, "changes of one second look");
+    if (changes_look(call->request, state) && read->stored->looks.count == EVD_LIMIT_LOOK_CHANGES)
+        return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_LOOK_CHANGES, "changes of one second look");
     return evd_ok();
-}
-
-static void append_look(struct evd_call *call, struct evd_reading *reading) {
-    const size_t count = reading->looks.count;
-    struct evd_second_look_change *looks =
-        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_second_look_change, count + 1);
-    if (count > 0) memcpy(looks, reading->looks.items, count * sizeof *looks);
-    looks[count] = (struct evd_second_look_change){.stamp = call->stamp, .reviewed_by = reading->reviewed_by};
-    reading->looks.items = looks;
-    reading->looks.count = count + 1;
 }
 
 static void review_derive(struct evd_call *call) {
@@ -236,7 +218,10 @@ static void review_derive(struct evd_call *call) {
         struct evd_reading *reading = EVD_CHANGE(call, reading, stored);
         reading->reviewed_by = request->is_reviewed ? call->caller : evd_uuid_nil();
         reading->review_note = request->note;
-        if (changes_look(request, state)) append_look(call, reading);
+        const struct evd_second_look_change look = {.stamp = call->stamp,
+                                                    .reviewed_by = reading->reviewed_by,
+                                                    .outcome = evd_name_of((int)state->studies[0].result)};
+        if (changes_look(request, state)) EVD_LIST_PUT(evd_call_arena(call), reading->looks, NULL, &look);
         EVD_REPLACE_RECORD(call, reading, reading);
     }
     write_receipt(call);

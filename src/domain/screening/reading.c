@@ -70,6 +70,16 @@ static bool would_keep(const struct evd_reading *reading) {
     return reading->answer.value == EVD_READING_INCLUDE || reading->answer.value == EVD_READING_UNSURE;
 }
 
+enum evd_screening_result evd_reading_result_at_look(const struct evd_reading *reading) {
+    if (evd_uuid_is_nil(reading->reviewed_by) || reading->looks.count == 0) return EVD_NONE_OF_screening_result;
+    return (enum evd_screening_result)reading->looks.items[reading->looks.count - 1].outcome.value;
+}
+
+enum evd_screening_result evd_reading_result(const struct evd_reading *reading, enum evd_screening_result result) {
+    const bool was_kept = evd_reading_result_at_look(reading) == EVD_SCREENING_EXCLUDED;
+    return was_kept && result != EVD_SCREENING_PENDING ? EVD_SCREENING_EXCLUDED : result;
+}
+
 enum evd_second_look evd_second_look_of(const struct evd_reading *reading, enum evd_screening_result result) {
     if (reading->outcome.value != EVD_SCREENING_EXCLUDED || !would_keep(reading) || result == EVD_SCREENING_PENDING)
         return EVD_NONE_OF_second_look;

@@ -33,7 +33,7 @@ static void readings_read(struct evd_call *call, const struct evd_export_stream 
         if (run == NULL) continue;
         const enum evd_screening_result result =
             evd_model_run_result(run, workflow, page->studies[i], evd_call_arena(call));
-        page->results[i] = evd_reading_result(call, run, workflow, page->readings[i], page->studies[i], result);
+        page->results[i] = evd_reading_result(page->readings[i], result);
     }
 }
 

@@ -32,6 +32,15 @@ static inline bool evd_result_is_decided(enum evd_screening_result result) {
     return result == EVD_SCREENING_INCLUDED || result == EVD_SCREENING_EXCLUDED;
 }
 
+/** The study's result when the reading's second look was recorded. None unless one stands. */
+enum evd_screening_result evd_reading_result_at_look(const struct evd_reading *reading);
+
+/**
+ * The result that the run reports for a study whose own is `result`. They differ only if the run's second look kept
+ * the exclusion: that stays Excluded, because a later change was made elsewhere, such as in another run.
+ */
+enum evd_screening_result evd_reading_result(const struct evd_reading *reading, enum evd_screening_result result);
+
 /** What became of the exclusion, given evd_reading_result. None if the reading questions no exclusion. */
 enum evd_second_look evd_second_look_of(const struct evd_reading *reading, enum evd_screening_result result);
 

@@ -37,6 +37,16 @@ START_TEST(the_last_sentence_holds_the_rest_of_a_long_abstract) {
 }
 END_TEST
 
+START_TEST(a_kept_exclusion_stays_kept_until_its_look_is_withdrawn) {
+    struct evd_second_look_change look = {.stamp = 1, .outcome = evd_name_of(EVD_SCREENING_EXCLUDED)};
+    struct evd_reading reading = {.reviewed_by = {.bytes = {1}}, .looks = {.items = &look, .count = 1}};
+    ck_assert_int_eq(evd_reading_result(&reading, EVD_SCREENING_INCLUDED), EVD_SCREENING_EXCLUDED);
+    ck_assert_int_eq(evd_reading_result(&reading, EVD_SCREENING_PENDING), EVD_SCREENING_PENDING);
+    reading.reviewed_by = evd_uuid_nil();
+    ck_assert_int_eq(evd_reading_result(&reading, EVD_SCREENING_INCLUDED), EVD_SCREENING_INCLUDED);
+}
+END_TEST
+
 /* The example of Newcombe 1998, Statistics in Medicine 17:857, method 3. */
 START_TEST(the_interval_is_wilsons) {
     ck_assert_double_eq_tol(evd_wilson_interval(81, 263).lower, 0.2553, 5e-5);
@@ -46,4 +56,5 @@ START_TEST(the_interval_is_wilsons) {
 END_TEST
 
 EVD_TEST_MAIN("domain: reading", an_abstract_is_split_into_sentences,
-              the_last_sentence_holds_the_rest_of_a_long_abstract, the_interval_is_wilsons)
+              the_last_sentence_holds_the_rest_of_a_long_abstract,
+              a_kept_exclusion_stays_kept_until_its_look_is_withdrawn, the_interval_is_wilsons)
