@@ -196,3 +196,29 @@ story('a failure is not read, Undo takes back a skip, and an overrule is confirm
   await button(/^Include/).waitFor();
   assert.equal(await button(/^Undo/).count(), 0);
 });
+
+story('Undo restores a vote that was outvoted', async () => {
+  const review = await Review.create(daemon, 'Three reviewers');
+  await review.addStudies([{ title: 'Study n0', abstract: SENTENCE }]);
+  const study = review.studies[0]!;
+  const screening = await Screening.add(review, { criteria: 'Trials', agreement: { mode: 'majority', reviewers: 3 } });
+  const ada = await review.member('admin', 'reviewer');
+  for (const voter of [await review.member('reviewer'), await review.member('reviewer')])
+    await body(screening.decide(voter, study, 'exclude'));
+  await body(screening.decide(ada, study, 'exclude', { notes: 'Children only' }));
+  await readAll(review, await startRun(screening), () => ({ answer: 'unsure' }));
+  const page = await open(ada, `/projects/${review.project}/second-reading`);
+  await click(page, 'Look at it');
+  const left = (count: number) => sees(page.locator('.conflict-progress'), `${count} left`);
+  const choose = (name: RegExp) => page.locator('.vote-bar').getByRole('button', { name, disabled: false }).click();
+  const ownVote = async () =>
+    (await body(ada.get(`${review.path}/studies/${study}/profiles/${screening.profile}`))).own;
+
+  await choose(/^Include/);
+  await left(0);
+  assert.equal((await ownVote()).decision, 'include');
+  await choose(/^Undo/);
+  await left(1);
+  const { decision, notes } = await ownVote();
+  assert.deepEqual([decision, notes], ['exclude', 'Children only']);
+});

@@ -84,6 +84,11 @@ story('a lead starts a pilot, resolves its conflicts by keys, and opens the rest
   await page.getByRole('radio', { name: /Wrong population/, checked: true }).waitFor();
   await sees(page.getByRole('log'), 'I read it as children.');
   await page.keyboard.type('dSo do I');
+  const wide = page.viewportSize()!;
+  await page.setViewportSize({ width: 800, height: wide.height });
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await page.setViewportSize(wide);
+  await page.getByRole('textbox', { name: 'Write to the team' }).focus();
   await page.keyboard.press('Control+Enter');
   await sees(page.getByRole('log'), 'So do I');
   await page.keyboard.press('Escape');

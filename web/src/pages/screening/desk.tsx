@@ -19,6 +19,7 @@ import { useWindowEvent } from '../../ui/hooks';
 import { Icon } from '../../ui/icon';
 import { useShortcuts } from '../../ui/shortcuts';
 import { Into } from '../../ui/slot';
+import { hasUnsavedInput } from '../../ui/unsaved';
 import { VoteButtons } from '../../components/votes/vote-buttons';
 
 type Props = Omit<BallotOptions, 'subject'> & {
@@ -56,7 +57,8 @@ export function Desk({ study, tags, highlights, sentence, status, votes, voterOf
   const side = useRef<HTMLDivElement>(null);
   const isScrolled = useRef(false);
   const [isNarrow, setNarrow] = useState(NARROW.matches);
-  useWindowEvent('resize', () => setNarrow(NARROW.matches));
+  // The discussion moves with the width, which would drop a message that is being written.
+  useWindowEvent('resize', () => hasUnsavedInput() || setNarrow(NARROW.matches));
   useShortcuts({ h: highlights.toggle });
   // Scrolling would lay the page out a second time at each vote.
   useLayoutEffect(() => void (isScrolled.current && reading.current?.scrollTo(0, 0)), [study.id]);

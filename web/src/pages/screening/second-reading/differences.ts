@@ -49,6 +49,17 @@ export function correctionKind({ state, profile }: Screening, isAdmin: boolean):
   return overrules ? 'overrule' : 'adjudication';
 }
 
+/** What takes back a second look at an excluded study, if it changed the user's vote or the outcome. */
+export function restoringDecision(before: Screening, now: Screening, isAdmin: boolean): Decision | undefined {
+  const { outcome, adjudication, own, votes = [] } = before.state;
+  const wasVote = correctionKind(before, isAdmin) === 'vote';
+  if (wasVote ? now.state.own?.id === own?.id : now.state.outcome?.finalResult === outcome?.finalResult) return;
+  const candidates = [outcome?.adjudicationId ? adjudication : undefined, own, ...votes];
+  const earlier = wasVote ? own : candidates.find((each) => each?.decision === 'exclude');
+  const { decision = 'exclude', reason, subReasons, notes, quotes } = earlier ?? {};
+  return { decision, profileVersion: before.profile.publishedVersion, reason, subReasons, notes, quotes };
+}
+
 export async function correct(api: ProjectApi, { stage, screening, decision, isAdmin }: Correction): Promise<void> {
   const { own, outcome } = screening.state;
   const ids = { stage, study: screening.record.id };

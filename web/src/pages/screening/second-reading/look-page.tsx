@@ -11,7 +11,15 @@ import { askToConfirm } from '../../../ui/dialog';
 import { useNavigate } from '../../../ui/hooks';
 import { Empty, Loaded, Note, Page } from '../../../ui/layout';
 import { Into } from '../../../ui/slot';
-import { correct, correctionKind, openAfter, useOpenCount, useRunReport, type Difference } from './differences';
+import {
+  correct,
+  correctionKind,
+  openAfter,
+  restoringDecision,
+  useOpenCount,
+  useRunReport,
+  type Difference,
+} from './differences';
 import { LookDesk } from './look-desk';
 import { LookSide } from './look-side';
 
@@ -27,12 +35,6 @@ const confirmOverrule = () =>
   ]);
 
 const STATE_OF = { Included: 'reversed', Excluded: 'kept', Conflict: 'conflict', Pending: 'conflict' } as const;
-
-function exclusionOf({ state: { outcome, adjudication, own, votes = [] }, profile }: Screening): Decision {
-  const excluding = [outcome?.adjudicationId ? adjudication : undefined, own, ...votes];
-  const { reason, subReasons, notes, quotes } = excluding.find((each) => each?.decision === 'exclude') ?? {};
-  return { decision: 'exclude', profileVersion: profile.publishedVersion, reason, subReasons, notes, quotes };
-}
 
 function RunLooks({ stage, id: run, study }: Props) {
   const { api, link, hasRole } = useProject();
@@ -88,7 +90,11 @@ function RunLooks({ stage, id: run, study }: Props) {
 
   async function undo({ study: id, before, state }: Step) {
     if (before) {
-      await decideAgain(await loadScreening(api, stage, id), exclusionOf(before));
+      const screening = await loadScreening(api, stage, id);
+      const isAdmin = hasRole('admin');
+      const decision = restoringDecision(before, screening, isAdmin);
+      if (decision) await correct(api, { stage: stage.id, screening, decision, isAdmin });
+      void refreshReads(api.project);
       await review(id, { reviewed: state !== 'open' });
     }
     setSteps(steps.slice(0, -1));
