@@ -1,5 +1,5 @@
 #include "evidenced/workflow/study_rows.h"
-#include "evidenced/domain/references/retraction_status.h"
+#include "evidenced/domain/references/field_history.h"
 
 #include "evidenced/domain/flow/flow.h"
 #include "evidenced/domain/references/retraction.h"
@@ -278,7 +278,7 @@ static void write_study(struct evd_study_rows *rows, const struct evd_study *sto
         study->metadata_seq = stored->metadata_seq + 1;
     evd_identities_move(&rows->identities, stored, study);
     if (stored != NULL) evd_study_note_extension(study, stored, rows->call->now_ms);
-    if (stored != NULL) evd_study_note_retraction(study, stored, rows->call->stamp, evd_call_arena(rows->call));
+    if (stored != NULL) evd_study_note_changes(study, stored, rows->call->stamp, evd_call_arena(rows->call));
     if (stored == NULL) {
         evd_study_insert(rows->call, rows->workflow, study);
     } else if (recall != NULL) {

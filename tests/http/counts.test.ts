@@ -53,6 +53,20 @@ test('numbers and years keep the ranges that have no study', async () => {
   assert.equal(years.sentence, 'The studies were published from 2010 to 2016.');
 });
 
+test('a corrected year changes no count as of an earlier time', async () => {
+  const made = await Charted.of(daemon, STUDIES);
+  const id = await made.store({ rows: { publicationYear: true }, display: 'bars' });
+  const correct = (metadataVersion: number, year: number) =>
+    made.post(`studies/${made.review.studies[0]}/correction`, { metadataVersion, set: { year } });
+  const firstAt = async (query: string) => totalsOf((await made.result(id, query)).counts!.rows)[0];
+  const { at } = (await made.result(id)).synthesis;
+  const { stamp } = await correct(0, 2011);
+  await correct(1, 2009);
+  assert.equal(await firstAt(`?asOf=${at}`), '2010 1');
+  assert.equal(await firstAt(`?asOf=${stamp}`), '2011 1');
+  assert.equal(await firstAt(''), '2009 1');
+});
+
 test('two questions: choices overlap, and a total counts each study once', async () => {
   const made = await Charted.of(daemon, STUDIES);
   const id = await made.store(by('design', 'topics', 'map'));

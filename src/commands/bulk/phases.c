@@ -1,7 +1,7 @@
 /* The phases of a bulk update after planning. */
 #include "commands/bulk/bulk.h"
 #include "evidenced/commands/plans.h"
-#include "evidenced/domain/references/retraction_status.h"
+#include "evidenced/domain/references/field_history.h"
 #include "evidenced/effects/statistics.h"
 #include "evidenced/runtime/bulk_lock.h"
 
@@ -168,7 +168,7 @@ static bool write_study(struct evd_call *call, struct evd_phase_step *step, size
                             study);
     ((struct evd_bulk_state *)step->state)->frees_identifiers |= frees_identifier(change);
     capture(call, step, change->after, study);
-    evd_study_note_retraction(study, batch->studies[at], call->stamp, evd_call_arena(call));
+    evd_study_note_changes(study, batch->studies[at], call->stamp, evd_call_arena(call));
     EVD_REPLACE_RECORD(call, study, study);
     evd_statistics_record(call, batch->studies[at], study);
     return true;

@@ -5,7 +5,7 @@
  * The citation that added a study is never deleted: it stays with the study, which may be restored.
  */
 #include "commands/import/import.h"
-#include "evidenced/domain/references/retraction_status.h"
+#include "evidenced/domain/references/field_history.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/unfill.h"
 
@@ -205,7 +205,7 @@ static void undo_study(struct evd_call *call, struct evd_batch_undo *undo, const
     if (study->emptied != 0 || study->loses_others)
         evd_study_unfill(call, study->changed, study->emptied, study->sources, undo->batch->operation);
     if (loses_mark(study)) (void)evd_notice_marks_apply(&undo->marks, study->changed);
-    evd_study_note_retraction(study->changed, study->stored, call->stamp, evd_call_arena(call));
+    evd_study_note_changes(study->changed, study->stored, call->stamp, evd_call_arena(call));
     if (is_removed) remove_study(call, undo, study);
     evd_identities_move(&undo->identities, study->stored, is_removed ? NULL : study->changed);
     if (study->update != NULL)

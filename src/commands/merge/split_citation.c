@@ -4,7 +4,7 @@
  * Review work stays with the old study, whose title the reviewers saw. The import's report stays as it was.
  */
 #include "commands/merge/transition.h"
-#include "evidenced/domain/references/retraction_status.h"
+#include "evidenced/domain/references/field_history.h"
 #include "evidenced/workflow/review.h"
 #include "evidenced/workflow/study_rows.h"
 #include "evidenced/workflow/unfill.h"
@@ -79,7 +79,7 @@ static void take_fields_back(struct evd_call *call, struct splitting *state) {
                          citation->base.id);
         evd_study_set_fields(study, &alias, fields & evd_study_row_fields(&alias));
         alias = evd_study_row_of(study);
-        evd_study_note_retraction(study, state->studies[i], call->stamp, evd_call_arena(call));
+        evd_study_note_changes(study, state->studies[i], call->stamp, evd_call_arena(call));
         evd_identities_move(&state->identities, state->studies[i], study);
         EVD_REPLACE_RECORD(call, study, study);
     }

@@ -2,7 +2,7 @@
 
 #include "evidenced/domain/flow/flow.h"
 #include "evidenced/domain/reconciliation/task.h"
-#include "evidenced/domain/references/retraction_status.h"
+#include "evidenced/domain/references/field_history.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"
@@ -454,7 +454,7 @@ void evd_transition_write(struct evd_call *call, const struct evd_transition *tr
     bool splits = order->kind.value == EVD_STUDY_SPLIT;
     event.kind = evd_name_of(splits ? EVD_STUDY_ALIAS_REMOVED : EVD_STUDY_ALIAS_ADDED);
     event.other = order->study;
-    evd_study_note_retraction(merge->primary, transition->updates[1].before, call->stamp, evd_call_arena(call));
+    evd_study_note_changes(merge->primary, transition->updates[1].before, call->stamp, evd_call_arena(call));
     write_study(call, &transition->updates[1], event);
     evd_identities_write(&transition->own_identities);
     evd_pairs_replace(call, transition->pairs, order->study, order->primary,

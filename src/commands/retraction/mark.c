@@ -7,6 +7,7 @@
  */
 #include "commands/support.h"
 #include "evidenced/domain/as_of.h"
+#include "evidenced/domain/references/field_history.h"
 #include "evidenced/domain/references/listed_study.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/retraction_list.h"
@@ -213,7 +214,7 @@ static void write_marks(struct evd_call *call, struct marking *state, const stru
     study->metadata_seq += !is_same;
     study->fill_writes++;
     evd_study_note_extension(study, stored, call->now_ms);
-    evd_study_note_retraction(study, stored, call->stamp, evd_call_arena(call));
+    evd_study_note_changes(study, stored, call->stamp, evd_call_arena(call));
     evd_identities_move(&state->identities, stored, study);
     EVD_REPLACE_RECORD(call, study, study);
     if (evd_study_is_retracted(study) && !evd_study_is_retracted(stored) && evd_retraction_is_news(study))

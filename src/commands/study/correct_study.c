@@ -3,7 +3,7 @@
  * other studies hold only when its title differs from theirs.
  */
 #include "commands/support.h"
-#include "evidenced/domain/references/retraction_status.h"
+#include "evidenced/domain/references/field_history.h"
 #include "evidenced/domain/references/title.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/studies/study.h"
@@ -111,7 +111,7 @@ static void correct_derive(struct evd_call *call) {
     struct correct_study *state = call->state;
     struct evd_study *study = state->corrected;
     study->metadata_seq++;
-    evd_study_note_retraction(study, state->study, call->stamp, evd_call_arena(call));
+    evd_study_note_changes(study, state->study, call->stamp, evd_call_arena(call));
     if (study->former_title_key.size_bytes == 0 && !evd_text_equal(study->title, state->study->title))
         study->former_title_key = evd_title_key(state->study->title, evd_call_arena(call));
     evd_identities_move(&state->identities, state->study, study);

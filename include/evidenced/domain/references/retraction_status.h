@@ -17,9 +17,8 @@ struct evd_retraction_kind evd_retraction_kind_of(const struct evd_study *study)
 struct evd_retraction_status evd_retraction_status_at(const struct evd_study *study, int64_t then_ms);
 
 /**
- * Call after a command with this stamp changed the fields or the match of `study`, which was `before`. If the status
- * changed, the former one is kept; past EVD_LIMIT_RETRACTION_CHANGES the shortest is dropped. Setting `retraction` to
- * the mark of the study's match confirms that match.
+ * A part of evd_study_note_changes. If the status changed, the former one is kept; past EVD_LIMIT_RETRACTION_CHANGES
+ * the shortest is dropped. Setting `retraction` to the mark of the study's match confirms that match.
  */
 void evd_study_note_retraction(struct evd_study *study, const struct evd_study *before, evd_stamp stamp,
                                struct evd_arena *arena);

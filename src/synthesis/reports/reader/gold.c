@@ -1,4 +1,5 @@
 /* A batch of a form's studies with their gold, usually in three store calls. */
+#include "evidenced/domain/references/field_history.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/results/replaced.h"
 #include "evidenced/workflow/gold_standing.h"
@@ -276,6 +277,7 @@ static struct evd_gold_batch read_batch(struct evd_call *call, const struct evd_
     prefetch_inputs(&reading);
     for (size_t i = 0; i < reading.count; i++) {
         struct evd_result_study *study = &reading.studies[i];
+        study->study = evd_study_with_year_at(study->study, reading.cut.stamp, arena);
         if (study->reason == EVD_NOT_OMITTED && !validate(&reading, study)) return corrupt;
         if (study->gold != NULL && !only_disputed)
             reading.needs_answers[i] = evd_study_summaries_find(call, summarisers, study, &reading.summaries[i]);
