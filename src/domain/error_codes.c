@@ -28,7 +28,7 @@ const char *evd_error_code_advice(enum evd_error_code code) {
         [EVD_ERROR_STAGE_OR_PROJECT] = "For the whole project, send `wholeProject`.",
         [EVD_ERROR_COUNT_OR_STUDIES] = "For all studies, send `all`.",
         [EVD_ERROR_WEAK_SECRET] = "It must differ from the Idempotency-Key.",
-        [EVD_ERROR_BLANK_VALUE] = "To remove the field, list it in `clear`.",
+        [EVD_ERROR_BLANK_VALUE] = "To remove a study's field, list it in `clear`.",
         [EVD_ERROR_CAPACITY_LOWERED] = "Confirm it with `force`.",
         [EVD_ERROR_NOT_CLEARABLE] = ("Only formId, profileId, requiresInclude, maxUnfinishedStudies and "
                                      "secondVotesFirst can be cleared, and not while they are also set."),

@@ -73,10 +73,7 @@ static bool position_of(struct evd_call *call, const struct evd_page_order *orde
 struct evd_outcome evd_page_check(struct evd_call *call, const struct evd_page_order *order) {
     struct evd_page_position position;
     if (call->page.cursor.bytes == NULL || position_of(call, order, &position)) return evd_ok();
-    return (struct evd_outcome){.code = EVD_MALFORMED,
-                                .cause = EVD_CAUSE_API_MISUSE,
-                                .detail = EVD_TEXT("`cursor` is not valid for this list."),
-                                .members = EVD_TEXT("\"parameter\":\"cursor\"")};
+    return evd_misuse(EVD_TEXT("`cursor` is not valid for this list."), EVD_TEXT("\"parameter\":\"cursor\""));
 }
 
 bool evd_page_position(struct evd_call *call, const struct evd_page_order *order,

@@ -69,34 +69,26 @@ struct evd_outcome evd_load_parameters_check(const struct evd_call *call) {
     struct evd_argument members = evd_call_argument(call, &evd_parameter_load_member);
     for (size_t i = 0; i < columns.count; i++)
         if (parse_mapping(columns.texts[i]).name.size_bytes == 0)
-            return (struct evd_outcome){
-                .code = EVD_MALFORMED,
-                .cause = EVD_CAUSE_API_MISUSE,
-                .detail = EVD_TEXT(
+            return evd_misuse(
+                EVD_TEXT(
                     "`column` must be COLUMN=TARGET. The targets are studyId, externalId, reviewer, notes, ignore, "
                     "decision, reason, comment and question:ID. The last four may end in @ and a member's id."),
-                .members = EVD_TEXT("\"parameter\":\"column\"")};
+                EVD_TEXT("\"parameter\":\"column\""));
     for (size_t i = 0; i < members.count; i++) {
         struct evd_text name = members.texts[i], member = take_suffix(&name, '=');
         evd_uuid id;
         if (!(evd_uuid_parse(member, &id) || evd_cell_is(member, "ignore")) ||
             !evd_text_equal_ignoring_case(look_up(members, name), member))
-            return (struct evd_outcome){.code = EVD_MALFORMED,
-                                        .cause = EVD_CAUSE_API_MISUSE,
-                                        .detail =
-                                            EVD_TEXT("`member` must be NAME=ID or NAME=ignore, once for each name."),
-                                        .members = EVD_TEXT("\"parameter\":\"member\"")};
+            return evd_misuse(EVD_TEXT("`member` must be NAME=ID or NAME=ignore, once for each name."),
+                              EVD_TEXT("\"parameter\":\"member\""));
     }
     for (size_t i = 0; i < codings.count; i++) {
         struct evd_text value = codings.texts[i], word = take_suffix(&value, '=');
         if (!evd_cell_is(word, "include;exclude;maybe;undecided") || value.size_bytes == 0 ||
             !evd_text_equal_ignoring_case(look_up(codings, value), word))
-            return (struct evd_outcome){.code = EVD_MALFORMED,
-                                        .cause = EVD_CAUSE_API_MISUSE,
-                                        .detail =
-                                            EVD_TEXT("`coding` must be VALUE=include, VALUE=exclude, VALUE=maybe or "
-                                                     "VALUE=undecided, with one meaning for each value."),
-                                        .members = EVD_TEXT("\"parameter\":\"coding\"")};
+            return evd_misuse(EVD_TEXT("`coding` must be VALUE=include, VALUE=exclude, VALUE=maybe or "
+                                       "VALUE=undecided, with one meaning for each value."),
+                              EVD_TEXT("\"parameter\":\"coding\""));
     }
     return evd_ok();
 }

@@ -52,13 +52,11 @@ struct evd_outcome evd_picks_parse(struct evd_call *call, struct evd_picks *ret_
     for (size_t i = 0; i < given.count; i++)
         for (struct evd_text rest = given.texts[i]; rest.size_bytes > 0;)
             if (!add_pick(&picks, take_before(&rest, ',')))
-                return (struct evd_outcome){
-                    .code = EVD_MALFORMED,
-                    .cause = EVD_CAUSE_API_MISUSE,
-                    .detail = evd_text_print(
-                        call->arena, "`pick` must be ROW=STUDY, ROW=new or ROW=skip, once for each of at most %d rows.",
-                        MAX_PICKS),
-                    .members = EVD_TEXT("\"parameter\":\"pick\"")};
+                return evd_misuse(
+                    evd_text_print(call->arena,
+                                   "`pick` must be ROW=STUDY, ROW=new or ROW=skip, once for each of at most %d rows.",
+                                   MAX_PICKS),
+                    EVD_TEXT("\"parameter\":\"pick\""));
     *ret_picks = picks;
     return evd_ok();
 }

@@ -50,10 +50,8 @@ struct evd_outcome evd_load_results_parse(struct evd_load *load) {
     for (size_t i = 0; i < answers.count; i++) {
         given->answers[given->answer_count++] = answer_of(answers.texts[i]);
         if (given->answers[i].id.size_bytes == 0)
-            return (struct evd_outcome){.code = EVD_MALFORMED,
-                                        .cause = EVD_CAUSE_API_MISUSE,
-                                        .detail = EVD_TEXT("`answer` must be ID=VALUE, as in control=Placebo."),
-                                        .members = EVD_TEXT("\"parameter\":\"answer\"")};
+            return evd_misuse(EVD_TEXT("`answer` must be ID=VALUE, as in control=Placebo."),
+                              EVD_TEXT("\"parameter\":\"answer\""));
     }
     const bool denies_results =
         evd_cell_is(answer_to(load, "layout"), "questions") || evd_load_whole_decision(call).size_bytes > 0;

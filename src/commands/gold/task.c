@@ -210,10 +210,8 @@ static struct evd_text format_resume(struct evd_call *call, struct evd_value pos
 static struct evd_outcome next_parse(struct evd_call *call) {
     struct evd_value position;
     if (parse_resume(call, &position)) return evd_ok();
-    return (struct evd_outcome){.code = EVD_MALFORMED,
-                                .cause = EVD_CAUSE_API_MISUSE,
-                                .detail = EVD_TEXT("`resume` must be the value from the previous response."),
-                                .members = EVD_TEXT("\"parameter\":\"resume\"")};
+    return evd_misuse(EVD_TEXT("`resume` must be the value from the previous response."),
+                      EVD_TEXT("\"parameter\":\"resume\""));
 }
 
 /*

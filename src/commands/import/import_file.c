@@ -54,10 +54,8 @@ struct evd_outcome evd_import_file_init(struct evd_call *call, struct evd_import
         const char *equals = memrchr(text.bytes, '=', text.size_bytes); /* a column's name may contain one too */
         size_t at = equals == NULL ? 0 : (size_t)(equals - text.bytes);
         if (at == 0 || at + 1 == text.size_bytes)
-            return (struct evd_outcome){.code = EVD_MALFORMED,
-                                        .cause = EVD_CAUSE_API_MISUSE,
-                                        .detail = EVD_TEXT("`map` must be COLUMN=FIELD, as in `Heading=title`."),
-                                        .members = EVD_TEXT("\"parameter\":\"map\"")};
+            return evd_misuse(EVD_TEXT("`map` must be COLUMN=FIELD, as in `Heading=title`."),
+                              EVD_TEXT("\"parameter\":\"map\""));
         mappings[i] = (struct evd_column_mapping){{text.bytes, at}, {equals + 1, text.size_bytes - at - 1}};
     }
     file->options = (struct evd_reference_options){.encoding = text_argument(call, &evd_parameter_encoding),

@@ -23,11 +23,8 @@ static const struct evd_page_order by_place = {.count = 2, .kinds = {EVD_VALUE_I
 static struct evd_outcome rows_parse(struct evd_call *call) {
     struct evd_text result = call->page.result;
     if (result.bytes != NULL && evd_names_find(&evd_names_row_result, result) == 0)
-        return (struct evd_outcome){.code = EVD_MALFORMED,
-                                    .cause = EVD_CAUSE_API_MISUSE,
-                                    .detail =
-                                        EVD_TEXT("`result` is added, matched, refused, removed, stayed or empty."),
-                                    .members = EVD_TEXT("\"parameter\":\"result\"")};
+        return evd_misuse(EVD_TEXT("`result` is added, matched, refused, removed, stayed or empty."),
+                          EVD_TEXT("\"parameter\":\"result\""));
     return evd_page_check(call, &by_place);
 }
 

@@ -29,10 +29,8 @@ const struct evd_parameter evd_parameter_found_in = {
 const struct evd_parameter evd_parameter_removed = {.name = "removed", .kind = EVD_PARAMETER_FLAG};
 
 struct evd_outcome evd_bad_parameter(struct evd_call *call, const char *name, const char *why) {
-    return (struct evd_outcome){.code = EVD_MALFORMED,
-                                .cause = EVD_CAUSE_API_MISUSE,
-                                .detail = evd_text_print(call->arena, "`%s` %s.", name, why),
-                                .members = evd_text_print(call->arena, "\"parameter\":\"%s\"", name)};
+    return evd_misuse(evd_text_print(call->arena, "`%s` %s.", name, why),
+                      evd_text_print(call->arena, "\"parameter\":\"%s\"", name));
 }
 
 static bool is_given(const struct evd_call *call, const struct evd_parameter *parameter) {

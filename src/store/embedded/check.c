@@ -2,6 +2,7 @@
 #include "check.h"
 
 #include "evidenced/base/clock.h"
+#include "evidenced/base/pacer.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -10,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { READ_BYTES = 16 << 10, PACE_BYTES = 256 << 10, BUSY_US = 250000, LONGEST_REST_US = 50000 };
+enum { READ_BYTES = 16 << 10, PACE_BYTES = 256 << 10, LONGEST_REST_US = 50000 };
 
 bool evd_disk_check_fail(struct evd_disk_check *check, enum evd_store_status status, const char *format, ...) {
     char text[PATH_MAX];
@@ -53,7 +54,7 @@ bool evd_disk_check_fail_database(struct evd_disk_check *check, const char *erro
 static void rest(struct evd_disk_check *check, const struct evd_embedded *store) {
     const int64_t now_us = evd_clock_monotonic_us(store->clock), worked_us = now_us - check->resumed_us;
     const uint64_t commits = store->commits;
-    if (check->resumed_us != 0 && commits != check->commits_seen) check->busy_until_us = now_us + BUSY_US;
+    if (check->resumed_us != 0 && commits != check->commits_seen) check->busy_until_us = now_us + EVD_PACER_ACTIVE_US;
     const struct timespec wait = {.tv_nsec = 1000 * (worked_us < LONGEST_REST_US ? worked_us : LONGEST_REST_US)};
     if (now_us < check->busy_until_us) (void)nanosleep(&wait, NULL);
     check->commits_seen = commits;
