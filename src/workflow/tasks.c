@@ -11,6 +11,8 @@
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/history.h"
 
+#include <assert.h>
+
 static void notice_changes(struct evd_call *call, const struct evd_study_update *update, evd_uuid form) {
     const struct evd_gold_task *task = evd_task_find(update->study, form);
     evd_uuid study = update->study->base.id;
@@ -84,7 +86,8 @@ static const struct evd_gold_snapshot *read_gold(struct evd_call *call, const st
 
 /*
  * The session's last Complete on a form version before `form_version_seq`, or a later one if it is in `taken`, the
- * inputs of the gold. Nil if there is none.
+ * inputs of the gold. Nil if there is none, or if it no longer counts: it was withdrawn, or is older than the form's
+ * policies allow.
  */
 static evd_uuid read_candidate_before(struct evd_call *call, const struct evd_form_session *session,
                                       int64_t form_version_seq, struct evd_uuids taken) {
@@ -94,7 +97,13 @@ static evd_uuid read_candidate_before(struct evd_call *call, const struct evd_fo
     const struct evd_scan scan = {
         .index = EVD_INDEX_versions_of_session, .equal = &id, .equal_count = 1, .limit = EVD_LIMIT_PAGE_DEFAULT};
     const struct evd_form_session_version *const *versions;
+    const struct evd_form *form;
+    EVD_WANT(call, FORM, session->form, &form);
+    evd_reader_fetch(call);
+    assert(form != NULL); /* its additions are under way */
+    const int64_t oldest_seq = evd_oldest_counted_seq(form->policies.items, form->policies.count);
     for (size_t i = evd_reader_scan_all(call, scan, &versions); i-- > 0;) {
+        if (versions[i]->kind.value == EVD_VERSION_WITHDRAW || versions[i]->form_version_seq < oldest_seq) break;
         if (versions[i]->kind.value != EVD_VERSION_COMPLETE) continue;
         const evd_uuid candidate = evd_candidate_version(versions[i]->base.id, versions[i]->repeats);
         if (versions[i]->form_version_seq < form_version_seq || evd_uuids_contain(taken, candidate)) return candidate;

@@ -21,3 +21,8 @@ test('overruling a parent withdraws the answers below it, also chosen ones', () 
     [['trial'], ['blinded']],
   );
 });
+
+test('a withdrawal that has no row, as under a removed outcome, is published', () => {
+  const withdrawn = [{ question: 'events', path: [{ question: 'outcome', element: 'deaths' }] }];
+  assert.deepEqual(withoutHidden([], { answers: [], withdrawn }, new FormTree(questions, [])).withdrawn, withdrawn);
+});

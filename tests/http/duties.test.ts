@@ -432,6 +432,27 @@ test('a correction while a successor is awaited leaves the additions to her', as
   await verified(review);
 });
 
+for (const ending of ['no longer counts', 'was withdrawn'])
+  test(`a comparison during additions takes no earlier version that ${ending}`, async () => {
+    const trial = await Trial.create(),
+      { review } = trial;
+    const [ada, ben] = [await trial.extract({ deaths: 99 }), await trial.extract()];
+    if (ending === 'was withdrawn') {
+      const baseVersion = (await body(ada.get(review.session()))).versionId;
+      await body(ada.post(`${review.session()}/withdraw`, { stage: review.stage, baseVersion, draft: null }));
+    } else {
+      await republish(review, form(['Deaths', 'Stroke', 'Falls']), { policy: { completed: 'notCounted' } });
+      await body(trial.send(ben, []));
+    }
+    await republish(review, form(['Deaths', 'Stroke', 'Falls', 'Bleeding']), ASK);
+    await trial.correct(ada, 99, 10);
+    assert.deepEqual([(await trial.comparison()).candidates, await trial.differences()], [1, []]);
+    await body(trial.send(ben, []));
+    assert.deepEqual(await approve(review), counts(1, 0, 0));
+    assert.deepEqual(await trial.results(), ['Deaths|Drug|10', 'Stroke|Drug|3']);
+    await verified(review);
+  });
+
 for (const target of [1, 2])
   test(`a successor’s Save in her finished form opens no comparison without her, at a target of ${target}`, async () => {
     const trial = await Trial.create(target),
@@ -507,6 +528,37 @@ test('retained answers can be exported, queried and outlive a correction', async
   await verified(review);
 });
 
+test('a retained answer can be corrected once its outcome is listed and asked for again', async () => {
+  const { trial, review, pair } = await retaining();
+  await republish(review, form(['Deaths', 'Stroke', 'Bleeding'], []), ASK);
+  for (const person of pair) await body(trial.send(person, []));
+  const { rows } = await trial.comparison();
+  const { question, path } = rows.find(({ values }) => values[0]?.value === 10)!;
+  await reconcile(review.admin, taskPath(review), { answers: [{ question, path, value: 11, baseRevision: null }] });
+  assert.deepEqual(await trial.results(), ['Bleeding|Drug|5', 'Deaths|Drug|11', 'Stroke|Drug|3']);
+  await verified(review);
+});
+
+for (const by of ['approval', 'a reconciler'])
+  test(`a withdrawn table stays out when its outcome is listed again, after ${by} finalised without it`, async () => {
+    const trial = await Trial.create(),
+      { review } = trial;
+    const pair = [await trial.extract(), await trial.extract()];
+    const { rows } = await trial.comparison();
+    const { question, path } = rows.find((row) => row.question === 'outcome' && row.values[0]!.value === 'Deaths')!;
+    await reconcile(review.admin, taskPath(review), { answers: [], withdrawn: [{ question, path }] });
+    await republish(review, form(['Stroke', 'Bleeding']), ASK);
+    for (const person of pair) await trial.add(person, 'Bleeding', 5);
+    assert.ok((await trial.comparison()).rows.every(({ changed }) => !changed));
+    if (by === 'approval') assert.deepEqual(await approve(review), counts(1, 0, 0));
+    else await reconcile(review.admin, taskPath(review), (await trial.comparison()).saved!);
+    await republish(review, form(['Deaths', 'Stroke', 'Bleeding', 'Falls']), ASK);
+    for (const person of pair) await trial.add(person, 'Falls', 6);
+    assert.deepEqual(await approve(review), counts(1, 0, 0));
+    assert.deepEqual(await trial.results(), ['Bleeding|Drug|5', 'Falls|Drug|6', 'Stroke|Drug|3']);
+    await verified(review);
+  });
+
 test('an arm that only a removed outcome refers to can be deleted', async () => {
   const trial = await Trial.create(1),
     { review } = trial;
@@ -537,6 +589,41 @@ test('a deleted question’s final numbers count until the question that replace
   assert.deepEqual(effects.sort(), ['Deaths|90|100', 'Stroke|100|100']);
   await verified(review);
 });
+
+for (const group of ['result', 'time', 'outcome'])
+  test(`rows of the deleted group “${group}” count until the group that replaces it has their outcome`, async () => {
+    const trial = await Trial.create(1),
+      { review } = trial;
+    const ada = await trial.extract();
+    await approve(review);
+    const isInside = (id?: string): boolean =>
+      id !== undefined && (id === group || isInside(QUESTIONS.find((each) => each.id === id)!.unit));
+    const renamed = (id: string) => (id !== 'country' && isInside(id) ? `${id}2` : id);
+    const { answers }: Schemas['SessionView'] = await body(ada.get(review.session()));
+    const questions = form(['Deaths', 'Stroke']).map((each) => ({
+      ...each,
+      id: renamed(each.id),
+      unit: each.unit && renamed(each.unit),
+    }));
+    await republish(review, questions, ASK);
+    const deaths = answers.find(({ value }) => value === 'Deaths')!.path![0]!.element;
+    const ids = new Map(answers.flatMap(({ path = [] }) => path.map(({ element }) => [element, randomUUID()])));
+    const again = answers
+      .filter(({ question, path }) => path?.[0]?.element === deaths && isInside(question))
+      .map(({ question, path, value }) => ({
+        question: renamed(question),
+        path: path!.map((step) =>
+          isInside(step.question) ? { question: renamed(step.question), element: ids.get(step.element) } : step,
+        ),
+        value: value === 10 ? 11 : value,
+        baseRevision: null,
+      }));
+    await body(trial.send(ada, again));
+    assert.deepEqual(await approve(review), counts(1, 0, 0));
+    assert.deepEqual(cells(await exported(review, 'effects.csv'), 'ai').sort(), ['11', '3']);
+    assert.deepEqual(cells(await exported(review, 'left-out.csv'), 'reason'), ['noJudgement']);
+    await verified(review);
+  });
 
 test('a file adds to a form that has removed items, but not for a successor', async () => {
   const trial = await Trial.create(),

@@ -38,6 +38,7 @@ struct moved {
     evd_uuid context, id;
     const struct evd_compared *row;
     bool is_gone;
+    bool is_removed; /* nothing compares it, because the form lacks its question or outcome */
 };
 
 /* A value of `before`, with the options that have been merged since. */
@@ -138,10 +139,16 @@ static void check_carried(struct rebase *rebase, const struct evd_choice *choice
         add_stale(rebase, moved->id, (struct evd_stale_choice){0});
 }
 
-/* `given` is NULL for a withdrawal. False if the choice is dropped; of two that meet in one row, the first stays. */
+/*
+ * `given` is NULL for a withdrawal. False if the choice is dropped; of two that meet in one row, the first stays.
+ *
+ * Under a removed item, the final answers retain a chosen value. They have no trace of a withdrawal, so that stays a
+ * choice: otherwise the answers would return with the item.
+ */
 static bool carry(struct rebase *rebase, const struct evd_answer_change *given, struct moved *moved) {
     struct evd_resolution *resolution = &rebase->result.resolution;
-    if (moved->is_gone || (given == NULL && moved->row == NULL)) return false;
+    const bool has_place = given == NULL ? moved->row != NULL || moved->is_removed : !moved->is_removed;
+    if (moved->is_gone || !has_place) return false;
     if (evd_uuid_map_get(&rebase->chosen, moved->context) != NULL) return false;
     evd_uuid_map_put(&rebase->chosen, moved->context, moved);
     if (given == NULL) {
@@ -202,8 +209,8 @@ struct evd_based_resolution evd_resolution_rebase(const struct evd_based_resolut
     rebase.result.basis.stale.items = EVD_NEW_ARRAY(arena, struct evd_stale_choice, 2 * choices.count);
     for (size_t i = 0; i < choices.count; i++) {
         const struct evd_item item = evd_item_of(&items, &answers[i]);
-        moved[i].is_gone |= after->by_duty && moved[i].row == NULL && evd_item_is_removed(after->definition, &item);
-        if (carry(&rebase, i < old->answers.count ? &old->answers.items[i] : NULL, &moved[i]))
+        moved[i].is_removed = after->by_duty && moved[i].row == NULL && evd_item_is_removed(after->definition, &item);
+        if (carry(&rebase, i < old->answers.count ? &old->answers.items[i] : NULL, &moved[i]) && !moved[i].is_removed)
             check_carried(&rebase, &choices.items[i], &moved[i], is_unverified);
     }
     /* A client may resend its own copy, with the choices that were dropped or moved here. */

@@ -137,10 +137,12 @@ export function separate(resolution: Resolution, row: Row, candidate: string): R
 export function withoutHidden(rows: Row[], resolution: Resolution, tree: FormTree): Resolution {
   const hidden = rows.filter((row) => !tree.asks(row)).map(({ question, path }) => ({ question, path }));
   const asked = (place: Place) => tree.asks(place);
+  const hiddenKeys = new Set(hidden.map(keyOf));
   return {
     ...resolution,
     answers: resolution.answers.filter(asked),
-    withdrawn: [...(resolution.withdrawn?.filter(asked) ?? []), ...hidden],
+    // A withdrawal under a removed outcome has no row. It stays, in case the outcome is listed again.
+    withdrawn: [...(resolution.withdrawn?.filter((place) => !hiddenKeys.has(keyOf(place))) ?? []), ...hidden],
     confirmed: [...(resolution.confirmed?.filter(asked) ?? []), ...hidden],
   };
 }
