@@ -238,6 +238,25 @@ Berg 2019,Falls,12,60,15,61,High,High
   assert.equal(each.question('Randomisation').unit, 'outcome');
 });
 
+test('a risk of bias that stands only on a study’s first row is asked about, and judged for the study', async () => {
+  const file = `Study,Outcome,ai,n1i,ci,n2i,Randomisation,Overall risk of bias
+Lund 2020,Falls,10,80,20,80,Low,Low
+Lund 2020,Deaths,4,80,6,80,,
+Berg 2019,Deaths,2,60,5,61,High,High
+Berg 2019,Falls,12,60,15,61,,
+`;
+  assert.ok(openIds(await preview(file, LOWER)).includes('empty:Randomisation'));
+  const once = await imported(file, LOWER);
+  assert.deepEqual(
+    once.first.rows.map(({ riskOfBias }) => riskOfBias),
+    ['High', 'Low'],
+  );
+  const each = await imported(file, { ...LOWER, 'empty:Randomisation': 'missing' });
+  assert.equal(each.question('Randomisation').unit, 'outcome');
+  const alsoLater = await imported(file.replace('15,61,,', '15,61,High,High'), LOWER);
+  assert.equal(alsoLater.question('Randomisation').unit, 'outcome');
+});
+
 test('a result on day 0 that is read as a baseline is named in the preview, and is a finding', async () => {
   const file = `Study,Outcome,Time,m1i,sd1i,n1i,m2i,sd2i,n2i
 Lund 2020,Birth weight,Day 0,3400,400,50,3300,410,50

@@ -365,6 +365,10 @@ struct evd_text evd_sheet_column_label(const struct evd_sheet_reader *reader, co
 
 /* descriptions.c */
 
+/** Does an empty cell of this column mean the value above it? `where` names one. `is_likely` is assumed meanwhile. */
+bool evd_sheet_ask_if_repeated(struct evd_sheet_reader *reader, struct evd_text heading, struct evd_text where,
+                               bool is_likely);
+
 /** The row being read has given the study's result with this index, or has repeated it. */
 void evd_sheet_note_result(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t study,
                            size_t result);

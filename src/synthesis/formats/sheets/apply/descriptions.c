@@ -215,16 +215,13 @@ static void fill_blanks(const struct placing *placing, bool by_arm) {
     }
 }
 
-static bool ask_if_repeated(const struct placing *placing, const struct evd_sheet_described_row *example,
-                            bool is_likely) {
+bool evd_sheet_ask_if_repeated(struct evd_sheet_reader *reader, struct evd_text heading, struct evd_text where,
+                               bool is_likely) {
     static struct evd_imported_option options[] = {
         {EVD_TEXT_INIT("missing"), EVD_TEXT_INIT("It is not reported for that row")},
         {EVD_TEXT_INIT("above"), EVD_TEXT_INIT("The value above it, in the same study")}};
-    struct evd_sheet_reader *reader = placing->reader;
-    const struct evd_text id =
-        evd_sheet_question_id(reader, "empty", reader->review.characteristics[placing->characteristic].label);
+    const struct evd_text id = evd_sheet_question_id(reader, "empty", heading);
     if (reader->blank_doubts++ >= MOST_DOUBTS && evd_sheet_choice(reader, id).size_bytes == 0) return is_likely;
-    const struct evd_text where = evd_sheet_where(reader, example->sheet, example->row, example->column);
     const struct evd_imported_question question = {
         .id = id,
         .topic = EVD_IMPORTED_ASKS_OTHER,
@@ -236,6 +233,13 @@ static bool ask_if_repeated(const struct placing *placing, const struct evd_shee
         .is_doubt = true,
         .proposal = options[is_likely].value};
     return equals(evd_sheet_ask(reader, question), "above");
+}
+
+static bool ask_if_repeated(const struct placing *placing, const struct evd_sheet_described_row *example,
+                            bool is_likely) {
+    struct evd_sheet_reader *reader = placing->reader;
+    return evd_sheet_ask_if_repeated(reader, reader->review.characteristics[placing->characteristic].label,
+                                     evd_sheet_where(reader, example->sheet, example->row, example->column), is_likely);
 }
 
 static bool has_arm_rows(const struct evd_result_sheet *sheet) {

@@ -263,13 +263,32 @@ static bool judges_every_outcome(struct evd_sheet_reader *reader, struct evd_she
     return true;
 }
 
-/* A sheet with a row for each outcome repeats a study's judgements on all of them. */
+static bool judges_only_first_outcome(const struct evd_imported_review *review,
+                                      const struct evd_imported_study *study) {
+    for (size_t i = 0; i < study->judgement_count && study->result_count > 0; i++)
+        if (!evd_text_equal(study->judgements[i].result, review->outcomes[study->results->outcome].name)) return false;
+    return true;
+}
+
+/* A sheet with a row for each outcome repeats a study's judgements on all of them, or gives them only on the first. */
 static void keep_judgements_once(struct evd_sheet_reader *reader) {
     const struct evd_imported_review *review = &reader->review;
     struct evd_sheet_names judged = {0};
-    for (size_t at = 0; at < review->study_count; at++)
-        if (!repeats_judgements(&review->studies[at]) || !judges_every_outcome(reader, &judged, &review->studies[at]))
+    const struct evd_imported_study *partly = NULL;
+    bool is_first_only = true;
+    for (size_t at = 0; at < review->study_count; at++) {
+        const struct evd_imported_study *study = &review->studies[at];
+        if (!repeats_judgements(study)) return;
+        if (partly == NULL && !judges_every_outcome(reader, &judged, study)) partly = study;
+        is_first_only &= judges_only_first_outcome(review, study);
+    }
+    if (partly != NULL) {
+        const struct evd_text where =
+            evd_text_print(reader->arena, "A risk of bias of " EVD_TEXT_FMT, EVD_TEXT_ARG(partly->label));
+        if (!evd_sheet_ask_if_repeated(reader, review->bias_domains[partly->judgements->domain].name, where,
+                                       is_first_only))
             return;
+    }
     for (size_t at = 0; at < review->study_count; at++) {
         struct evd_imported_study *study = &review->studies[at];
         bool is_kept[EVD_IMPORTED_QUESTIONS] = {false};
