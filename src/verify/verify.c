@@ -117,8 +117,9 @@ void evd_verify_not_future(struct evd_call *call, evd_collection in, const void 
     if (stored == NULL || !evd_stamp_is_future(stored->stamp, call->now_ms)) return;
     verification->sum.future++;
     const struct evd_text expected = EVD_TEXT("a stamp that is not in the future");
-    /* Which study or draft was changed, and when, tells a blinded administrator where her colleagues have worked. */
-    if ((in == EVD_IN_STUDY || in == EVD_IN_SESSION_DRAFT) &&
+    /* Which study, draft or queue was changed, and when, tells a blinded administrator where her colleagues have
+     * worked. */
+    if ((in == EVD_IN_STUDY || in == EVD_IN_SESSION_DRAFT || in == EVD_IN_REVIEWER_QUEUE) &&
         !evd_totals_are_visible(call->membership, EVD_SLOT_FORM, evd_uuid_nil())) {
         evd_verify_note(call, EVD_CHECK_STAMP, EVD_IN_PROJECT, call->ids.project, expected,
                         EVD_TEXT("a later one, in work that strict blinding hides from you"));

@@ -12,6 +12,7 @@ struct member {
     const struct evd_own_project *own;
     const struct evd_membership *twin; /* has the id of the linked account */
     const struct evd_project *project;
+    const struct evd_reviewer_queue *queue;
 };
 
 static evd_uuid owner_id(const struct member *member) {
@@ -26,6 +27,7 @@ static void accounts_read(struct evd_call *call, struct evd_verification *verifi
         EVD_WANT(call, PERSON, evd_member_account(membership), &members[i].person);
         EVD_WANT(call, ACCOUNT, evd_member_account(membership), &members[i].account);
         EVD_WANT(call, PROJECT, call->ids.project, &members[i].project);
+        EVD_WANT(call, REVIEWER_QUEUE, membership->base.id, &members[i].queue);
         if (evd_uuid_is_nil(membership->account)) continue;
         EVD_WANT(call, OWN_PROJECT, evd_own_project_id(membership->account, call->ids.project), &members[i].own);
         EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, membership->account), &members[i].twin);
@@ -76,6 +78,7 @@ static void accounts_check(struct evd_call *call, struct evd_verification *verif
             evd_verify_note(call, EVD_CHECK_IDENTITY, EVD_IN_PERSON, evd_member_account(membership),
                             EVD_TEXT("a sign-in address that leads to this person"),
                             evd_text_from(owner == NULL ? "one that leads to nobody" : "one that leads to another"));
+        evd_verify_not_future(call, EVD_IN_REVIEWER_QUEUE, members[i].queue);
         check_name(call, &members[i]);
         check_link(call, membership, &members[i]);
         check_blinding(call, membership, &members[i]);

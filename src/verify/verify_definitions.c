@@ -91,6 +91,7 @@ struct stage_parts {
     const struct evd_settings_version *settings;
     const struct evd_form *form;
     const struct evd_profile *profile, *required;
+    const struct evd_stage_pool *pool;
 };
 
 static evd_uuid settings_id(const struct evd_call *call, const struct evd_stage *stage) {
@@ -100,8 +101,11 @@ static evd_uuid settings_id(const struct evd_call *call, const struct evd_stage 
 static void stages_read(struct evd_call *call, struct evd_verification *verification) {
     struct evd_verify_page *page = evd_verify_scan(call, verification, EVD_INDEX_stages, call->page.limit);
     struct stage_parts *found = page->extra = EVD_NEW_ARRAY(evd_call_arena(call), struct stage_parts, page->count);
-    for (size_t i = 0; i < page->count; i++)
-        EVD_WANT(call, SETTINGS_VERSION, settings_id(call, page->records[i]), &found[i].settings);
+    for (size_t i = 0; i < page->count; i++) {
+        const struct evd_stage *stage = page->records[i];
+        EVD_WANT(call, SETTINGS_VERSION, settings_id(call, stage), &found[i].settings);
+        EVD_WANT(call, STAGE_POOL, stage->base.id, &found[i].pool);
+    }
     evd_reader_fetch(call);
     for (size_t i = 0; i < page->count; i++) {
         if (found[i].settings == NULL) continue;
@@ -143,6 +147,7 @@ static void stages_judge(struct evd_call *call, struct evd_verification *verific
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_stage *stage = page->records[i];
         evd_verify_not_future(call, EVD_IN_STAGE, stage);
+        evd_verify_not_future(call, EVD_IN_STAGE_POOL, found[i].pool);
         judge_stage(call, stage, &found[i]);
         verification->sum.stages++;
     }

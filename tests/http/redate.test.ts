@@ -27,6 +27,7 @@ test('a store that was written under a clock that was ahead is redated whole', {
 
   await daemon.restart(AHEAD);
   await body(save());
+  await body(ada.post(`${path}/stages/${review.stage}/next`, {}));
   await Screening.add(review, { agreement: { mode: 'dual' } });
   for (const title of ['C', 'A', 'B']) await review.addStudies([{ title }]);
   await body(upload(review, admin, review.studies[0]!, report));
@@ -37,6 +38,7 @@ test('a store that was written under a clock that was ahead is redated whole', {
   assert.equal((await save(ben)).problem.outcome, 'ClockDrift');
   const found = ctl(['verify', '--control', daemon.control, '--project', review.project], 6);
   assert.match(found, new RegExp(`${review.studies[0]}[^]*consistent, but some are dated in the future`));
+  for (const record of ['reviewerQueue', 'stagePool']) assert.ok(found.includes(record), found);
   await stop(daemon);
 
   renameSync(`${data}/store`, `${data}/ahead`);
