@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { readable, type Excerpt } from '../../web/src/rules/printed/excerpt.js';
 import { amountOf } from '../../web/src/rules/printed/statements.js';
 import { tokensOf } from '../../web/src/rules/printed/tokens.js';
+import { readEntered } from '../../web/src/rules/spelt-numbers.js';
 import { filled, filledAt, selection } from './printed.js';
 
 type Case = [table: string, source: string | Excerpt, expected: string | RegExp, ...choices: string[]];
@@ -117,6 +118,33 @@ test('raised digits and unknown signs are kept apart from a number in the text',
     ['#62| |#139|#411', '62\t139\t411'],
   ] as const)
     assert.equal(readable(selection(`«${page}»`).text), text, page);
+});
+
+test('a number in words can be typed', () => {
+  const read = (text: string) => readEntered('integer', text).number;
+  assert.deepEqual(['two', ' Twelve ', 'zero', 'twenty-one', 'sixty five', 'One hundred and six', '1,200'].map(read), [
+    '2',
+    '12',
+    '0',
+    '21',
+    '65',
+    '106',
+    '1200',
+  ]);
+  for (const text of ['none', 'two three', 'twenty twenty', 'two thousand', 'two weeks', 'minus two', '-two', 'tw'])
+    assert.equal(read(text), undefined, text);
+});
+
+test('a selected number in words fills a cell, but not beside digits or as a part of another number', () => {
+  reads({
+    'There were «two» deaths': '2',
+    '«Two patients» died': '2',
+    'In all, twenty-«two» died': '22',
+    '«One» hundred and six took part': '106',
+    'In «one group, 12» died': '12',
+  });
+  gives(/no number/, '«two» thirds', '«two»-thirds', '«two» thousand', 'two thousand and «six»', '«one» and a half');
+  gives(/no number/, '«someone»', 'two point «five»', '«two» point five', '«none» given');
 });
 
 test('raised or lowered digits are no number, wherever they stand', () => {

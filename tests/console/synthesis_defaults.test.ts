@@ -13,7 +13,11 @@ const template = (id: string) => templateOf(SERVED, id).questions as Question[];
 const own = (id: string, unit: string): Question => ({ id, label: id, kind: 'text', unit });
 
 const COUNTABLE: [name: string, questions: Question[], ids: string][] = [
-  ['trials', formOf('trials'), 'population intervention registration funding design arm outcome rob.overall'],
+  [
+    'trials',
+    formOf('trials'),
+    'population country meanAge percentFemale intervention registration funding design arm outcome rob.overall',
+  ],
   ['prevalence', formOf('prevalence'), 'population sampling caseDefinition funding design outcome bias.overall'],
   ['no meta-analysis', formOf('narrative'), 'studyType sampleSize population intervention funding finding statement'],
   ['results inside arms', template('animals'), 'species strain sex model cohort treatment assessment'],

@@ -1,7 +1,7 @@
 // What the components of a form share.
 import type { ComponentChildren } from 'preact';
 import type { Additions } from '../../rules/additions';
-import { keyOf, placeOf, type Node } from '../../rules/tree';
+import { keyOf, placeOf, type Node, type Question } from '../../rules/tree';
 import type { LiveForm } from './use-form';
 
 /** What reconciliation adds to a form. */
@@ -23,6 +23,8 @@ export type Editor = {
   comparison?: Comparison;
   /** Only these parts of the form are shown. */
   only?: Additions;
+  /** The question that says how to fill numbers from the PDF. */
+  explainsFilling?: Question;
   /** The failure of the last Save or Complete. */
   refusal?: unknown;
   /** By the node's key. */

@@ -2,7 +2,8 @@
 import type { Ref } from 'preact';
 import { useId, useRef, useState } from 'preact/hooks';
 import { readTransfer } from '../viewer/transfer';
-import { rangeProblem, readNumber, type NumberKind } from '../../rules/numbers';
+import { rangeProblem, type NumberKind } from '../../rules/numbers';
+import { readEntered } from '../../rules/spelt-numbers';
 import type { BoxHandlers } from './fill/use-box';
 
 export type NumberBox = BoxHandlers & { ref: Ref<HTMLDivElement> };
@@ -28,9 +29,9 @@ export function NumberInput({ label, kind, value, min, max, invalid, isExempt, b
   const input = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState('');
   const [isTyping, setIsTyping] = useState(false);
-  const valueOf = (text: string) => readNumber(kind, text).number ?? text.trim();
+  const valueOf = (text: string) => readEntered(kind, text).number ?? text.trim();
   const text = valueOf(typed) === value ? typed : value;
-  const { number, choices, ...reading } = readNumber(kind, text);
+  const { number, choices, ...reading } = readEntered(kind, text);
   const problem =
     !isTyping && !isExempt && value !== '' && (number ? !invalid && rangeProblem(number, min, max) : reading.problem);
 

@@ -66,6 +66,11 @@ export function QuestionBlock({ node, editor, compact, isReason, hidesHeading }:
         </div>
         <div id={id} class="about">
           {!readOnly && !compact && hintOf(question) && <small>{hintOf(question)}</small>}
+          {question === editor.explainsFilling && (
+            <small class="fill-hint">
+              To fill a cell from the PDF, click the cell, select the number, and press Enter.
+            </small>
+          )}
           <Messages nodes={[node]} editor={editor} />
         </div>
         {editor.comparison?.show([node], compact)}

@@ -10,7 +10,8 @@ import { showsRoot } from '../../rules/additions';
 import { readNumber } from '../../rules/numbers';
 import { QuestionBlock } from './question-block';
 import { CellTools } from './table/cell-tools';
-import { groupBy, nodeKeyOf, type FormTree } from '../../rules/tree';
+import { isNumeric } from './table/cells';
+import { groupBy, nodeKeyOf, type FormTree, type Question } from '../../rules/tree';
 import type { LiveForm } from './use-form';
 import { useWarnings } from './use-warnings';
 
@@ -34,6 +35,16 @@ function explain(tree: FormTree, found: ReturnType<typeof answerErrors>[number])
   if (code === 'brokenReference') return 'Something chosen here was removed. Untick it.';
   if (code === 'choiceOutdated') return 'Choose again.';
   return code === 'unresolved' ? 'The reviewers differ. Choose the final answer.' : message;
+}
+
+/** The outcome tables, or else the first number or group of numbers. */
+function firstWithNumbers({ roots, questions }: FormTree): Question | undefined {
+  const numbers = [...questions.values()].filter(isNumeric);
+  const asked = roots.map(({ question }) => question);
+  return (
+    asked.find(({ measures }) => measures === 'outcome') ??
+    asked.find((root) => numbers.some((number) => number === root || number.unit === root.id))
+  );
 }
 
 function Chunks({ editor }: { editor: Editor }) {
@@ -96,6 +107,7 @@ export function Questions({ form, error, disabled, readOnly, hasToolbar, compari
       refusal: error,
       readOnly,
       only,
+      explainsFilling: readOnly || comparison ? undefined : firstWithNumbers(form.tree),
       comparison: comparison && {
         show: (nodes, compact) => latest.current!.show(nodes, compact),
         isOpen: (node) => latest.current!.isOpen(node),

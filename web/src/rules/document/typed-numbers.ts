@@ -1,5 +1,6 @@
 // The numbers of an English paragraph, each with its sentence and brackets.
-import { SPELT, valueOfWord, withUsualSigns, type Span } from '../printed/tokens';
+import { withUsualSigns, type Span } from '../printed/tokens';
+import { SPELT, valueOfWords } from '../spelt-numbers';
 import { fixed } from '../rounding';
 
 /** A pair of brackets. */
@@ -35,11 +36,6 @@ export const plainText = (text: string): string =>
     .replace(/·(?=\d)/g, '.')
     .replace(/[^\S\t\n]/g, ' ');
 
-function sizeOfWords(words: string): number {
-  const parts = words.toLowerCase().split(/[-\s]+/);
-  return parts.reduce((sum, word) => (word === 'hundred' ? 100 * sum : sum + valueOfWord(word)), 0);
-}
-
 /** `text` is plain. */
 export function numbersIn(text: string): TypedNumber[] {
   const numbers: TypedNumber[] = [];
@@ -53,7 +49,7 @@ export function numbersIn(text: string): TypedNumber[] {
       sentence.end = start;
       sentence = { start: end, end: text.length };
     }
-    const bare = digits?.replace(/[^\d.]/g, '') ?? (words && String(sizeOfWords(words)));
+    const bare = digits?.replace(/[^\d.]/g, '') ?? (words && String(valueOfWords(words)));
     if (!bare || bare.length > 15) continue;
     const before = text.slice(Math.max(start - CONTEXT, 0), start);
     const dash = /- ?$/.exec(before)?.[0];

@@ -8,7 +8,7 @@ import { areNamed, placementsOf, type NamedRow } from './placement';
 import { amountOf, isBare, isCount, itemsIn, signed, statementsOf, type Item, type Statement } from './statements';
 import { subgroupOf } from './subject';
 import { termsIn } from './terms';
-import { UNKNOWN, type Span, type Token } from './tokens';
+import { withSpeltNumbers, UNKNOWN, type Span, type Token } from './tokens';
 
 export type { RowNames } from './placement';
 
@@ -403,7 +403,9 @@ function withPercentSign({ text, paper, rows }: Job, token: Token): Token[] {
 }
 
 function placeSelection(job: Job, excerpt: Excerpt): void {
-  const { text, tokens } = selectedTokens(excerpt, job.replies);
+  const { text, tokens: selected } = selectedTokens(excerpt, job.replies);
+  // Beside digits, a number in words is usually part of the sentence: "one group had 12 deaths".
+  const tokens = selected.some((token) => /^\P{L}*\d/u.test(token.text)) ? selected : withSpeltNumbers(text, selected);
   const first = tokens.findIndex(({ kind }) => kind === 'number');
   const statements = statementsOf(
     tokens

@@ -1,6 +1,7 @@
 // Splits printed text into whole numbers and what stands between them. Pure.
 // The daemon finds numbers in quotes by the same rules, and tests/fixtures/printed-numbers.json tests both.
 import { readNumber } from '../numbers';
+import { SPELT, speltNumbersIn, valueOfWords } from '../spelt-numbers';
 
 export type Span = { start: number; end: number };
 export type Token = Span & {
@@ -14,13 +15,6 @@ export type Token = Span & {
 
 /** Stands for a glyph whose character the PDF does not give. */
 export const UNKNOWN = '\ufffd';
-
-const SMALL =
-  'zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen'.split(
-    ' ',
-  );
-const TENS = 'twenty thirty forty fifty sixty seventy eighty ninety'.split(' ');
-export const SPELT = String.raw`(?:${TENS.join('|')})(?:[-\s]+(?:${SMALL.slice(1, 10).join('|')}))?|${SMALL.join('|')}|none`;
 
 const WHOLE = String.raw`[1-9]\d{0,2}(?:[ \u00a0\u2009\u202f'’]\d{3})+(?!\d)|\d+`;
 const DIGITS = String.raw`(?:(?<![\p{L}\d)\]%])[.·]\d+|${WHOLE})(?:(?:[.,]|,\.|\ufffd+| ?· ?| \.(?<![.·]\d+ \.))\d+)*(?:e[-−–+]?\d+)?`;
@@ -71,16 +65,10 @@ function signOf(before: string, dash: string, gap: string): Token['sign'] {
   return gap || /[\p{L})\]]$/u.test(before) ? 'doubtful' : 'minus';
 }
 
-export const valueOfWord = (word: string) =>
-  TENS.includes(word) ? 20 + 10 * TENS.indexOf(word) : Math.max(SMALL.indexOf(word), 0);
-
 /** The numbers in a run of digits and marks: 0.49,0.77 is two. */
 function numbersOf(token: Token): Token[] {
   const { text, start } = token;
-  if (/^\p{L}/u.test(text)) {
-    const words = text.toLowerCase().split(/[-\s]+/);
-    return [{ ...token, text: String(words.reduce((sum, word) => sum + valueOfWord(word), 0)) }];
-  }
+  if (/^\p{L}/u.test(text)) return [{ ...token, text: String(valueOfWords(text)) }];
   const parts = text.split(',');
   const { number, choices } = readNumber('decimal', text);
   if (parts.length !== 2 || number || choices) return [{ ...token, text: text.replace(/ ?· ?/, '·') }];
@@ -134,4 +122,13 @@ export function widened(tokens: Token[], span: Span): Span {
     start: Math.min(span.start, touched[0]?.start ?? Infinity),
     end: Math.max(span.end, touched.at(-1)?.end ?? 0),
   };
+}
+
+/** The `selected` tokens of `text`, with each number in words that they touch as one number. */
+export function withSpeltNumbers(text: string, selected: Token[]): Token[] {
+  const numbers = speltNumbersIn(text)
+    .filter((number) => selected.some((token) => overlaps(token, number)))
+    .map(({ start, end, value }): Token => ({ kind: 'number', start, end, text: String(value) }));
+  const others = selected.filter((token) => !numbers.some((number) => overlaps(token, number)));
+  return [...numbers, ...others].sort((a, b) => a.start - b.start);
 }

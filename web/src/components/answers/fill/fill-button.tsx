@@ -1,6 +1,7 @@
 // The offer to fill in what is selected in the PDF.
 import { useRef } from 'preact/hooks';
 import { quoted } from '../../../rules/printed/doubt';
+import { speltNumbersIn } from '../../../rules/spelt-numbers';
 import { useWindowEvent } from '../../../ui/hooks';
 import { selectedPassage, setSelectedPassage } from '../../viewer/passage';
 import type { Cursor } from '../table/cursor';
@@ -11,7 +12,10 @@ const MAX_FILL_LENGTH = 600;
 export function canFill({ box, attempt }: Cursor): boolean {
   const passage = selectedPassage();
   if (!box || !passage?.source || (attempt?.doubt && attempt.passage === passage)) return false;
-  return passage.text.length <= MAX_FILL_LENGTH && /[\d\ufffd]/.test(passage.text);
+  return (
+    passage.text.length <= MAX_FILL_LENGTH &&
+    (/[\d\ufffd]/.test(passage.text) || speltNumbersIn(passage.text).length > 0)
+  );
 }
 
 /** Shown while `canFill` holds. */

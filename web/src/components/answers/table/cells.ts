@@ -1,7 +1,7 @@
 // The rows of a table of answers, and the edits that entering values into their cells makes. Pure.
 import type { Place } from '@evidenced/client';
-import { readNumber } from '../../../rules/numbers';
 import { saysNotReported } from '../../../rules/printed/fill';
+import { readEntered } from '../../../rules/spelt-numbers';
 import {
   hasElements,
   placeOf,
@@ -37,7 +37,7 @@ export const fitsCell = (question: Question): boolean => question.kind !== 'seri
 
 /** Unreadable text is kept as typed, so a draft stores it and Save explains it. */
 export function numericValue({ kind }: Question, text: string): Value | undefined {
-  const { number } = readNumber(kind === 'integer' ? kind : 'decimal', text);
+  const { number } = readEntered(kind === 'integer' ? kind : 'decimal', text);
   return number && kind === 'integer' ? Number(number) : (number ?? (text || undefined));
 }
 
