@@ -165,7 +165,8 @@ void evd_comparison_checks_finish(const struct evd_comparison_checks *comparison
                                               .form = form->id,
                                               .subjects =
                                                   evd_label_key(&form->dataset, outcome->name, checks->scratch)};
-        report(checks, observed, outcome, arms);
+        /* Once a person has sorted the arms, those that are apart are so on purpose. */
+        if (analysed->arms.plan->sorting->arms.count == 0) report(checks, observed, outcome, arms);
         observed.kind = EVD_CHECKLIST_UNCLEAR_DIRECTION;
         report(checks, observed, outcome, directions);
     }

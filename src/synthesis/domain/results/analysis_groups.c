@@ -1,7 +1,9 @@
 #include "evidenced/synthesis/domain/results/analysis_groups.h"
 #include "evidenced/domain/forms/result_name.h"
+#include "evidenced/synthesis/domain/analysis/follow_up.h"
 
 #include <assert.h>
+#include <math.h>
 #include <utf8proc.h>
 
 /* Takes the first character off the text. An invalid byte equals only itself. */
@@ -82,6 +84,13 @@ void evd_analysis_groups_mark_listed(struct evd_analysis_groups *groups, struct 
     evd_arena_rewind(scratch, mark);
 }
 
+/* 12 weeks may be another name for 3 months, but 36 weeks are not 3.1 years. */
+static bool differ_in_length(struct evd_text a, struct evd_text b) {
+    const struct evd_follow_up first = evd_follow_up_of(a), second = evd_follow_up_of(b);
+    return first.kind == EVD_FOLLOW_UP_DAYS && second.kind == EVD_FOLLOW_UP_DAYS &&
+           fabs(first.length - second.length) > fmax(first.length, second.length) / 10;
+}
+
 bool evd_analysis_group_may_be_split(const struct evd_analysis_groups *groups, size_t at) {
     assert(at < groups->count);
     const struct evd_analysis_group *group = groups->items[at];
@@ -90,7 +99,8 @@ bool evd_analysis_group_may_be_split(const struct evd_analysis_groups *groups, s
         bool is_same_outcome = evd_text_equal(other->outcome, group->outcome);
         bool is_other_time = is_same_outcome && !evd_text_equal(other->time, group->time);
         if (!is_same_outcome && group->is_listed && other->is_listed) continue;
-        if ((other->type == group->type || is_other_time) && !group->shares_study[i]) return true;
+        if (group->shares_study[i]) continue;
+        if (is_other_time ? !differ_in_length(group->time, other->time) : other->type == group->type) return true;
     }
     return false;
 }

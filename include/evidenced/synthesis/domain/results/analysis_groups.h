@@ -43,7 +43,7 @@ void evd_analysis_groups_join(struct evd_analysis_groups *groups, struct evd_tex
 void evd_analysis_groups_mark_listed(struct evd_analysis_groups *groups, struct evd_text outcome,
                                      struct evd_arena *scratch);
 
-/** Is there a group of the same type, or of this outcome at another time, that has none of this one's studies? */
+/** Is there a group of the same type, or of this outcome at what may be the same time, that has none of its studies? */
 bool evd_analysis_group_may_be_split(const struct evd_analysis_groups *groups, size_t at);
 
 #endif
