@@ -35373,7 +35373,7 @@ paths:
         - Analyses
       summary: Propose analyses from the final answers
       description: |-
-        Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing. It joins only arms whose names differ in their dose. A time such as "Visit 1" may be a baseline, so until it is sorted it is proposed only if there is no other. Counts are proposed as an odds ratio if a case-control study gives some of them.
+        Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing. Outside `protocol`, it joins only arms whose names differ in their dose. A time such as "Visit 1" may be a baseline, so until it is sorted it is proposed only if there is no other. Counts are proposed as an odds ratio if a case-control study gives some of them.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -39152,6 +39152,9 @@ components:
           items:
             $ref: "#/components/schemas/SortableName"
           description: The times' names, likewise.
+        protocol:
+          $ref: "#/components/schemas/ProtocolProposals"
+          description: Absent unless its sorting has exactly two interventions.
     AnalysisRankTest:
       type: object
       description: Begg's rank correlation test of a funnel plot's asymmetry.
@@ -39468,6 +39471,16 @@ components:
           items:
             $ref: "#/components/schemas/AnalysisOtherModel"
           description: Those numbers. Versions that were saved before 0.9.0 lack them.
+        trialCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies in the total whose recorded design is a trial.
+        observationalCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Those that are cohort, case-control or cross-sectional studies.
     AnalysisRetractions:
       type: object
       description: An analysis without all its retracted studies.
@@ -56990,6 +57003,37 @@ components:
         origin:
           $ref: "#/components/schemas/ProjectOrigin"
           description: Only of a project that was imported from a file.
+    ProposedStudy:
+      type: object
+      description: A row of a proposed plot, or a study that would wait.
+      required:
+        - label
+      properties:
+        label:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: As the plot prints it.
+        intervention:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The row's treated arms. Several are combined, and joined by " + ".
+        comparator:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its controls, likewise.
+        time:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its follow-up.
+        explanation:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Why the study would wait.
     Protocol:
       type: object
       description: A review's protocol.
@@ -57043,6 +57087,53 @@ components:
           type: boolean
           description: An analysis left the default model after the work began, before the review had chosen methods or a version.
             That is no amendment.
+    ProtocolProposal:
+      type: object
+      description: A listed outcome at each study's longest follow-up, with all interventions against their controls.
+      required:
+        - definition
+        - studyCount
+        - rows
+        - waiting
+      properties:
+        definition:
+          $ref: "#/components/schemas/AnalysisDefinition"
+          description: For CreateAnalysis, with the `sorting` beside these proposals.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies in its total. A row that is not estimable does not count.
+        rows:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/ProposedStudy"
+          description: The rows that its plot would have.
+        waiting:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ProposedStudy"
+          description: The studies that would need attention first.
+    ProtocolProposals:
+      type: object
+      description: The analyses that follow from the protocol's outcomes.
+      required:
+        - sorting
+        - proposals
+      properties:
+        sorting:
+          $ref: "#/components/schemas/ArmSorting"
+          description: While no arm is sorted, the marked controls are in one intervention and their studies' other arms in
+            another. Those of an analysis that was planned earlier are reused. Afterwards it is the stored sorting,
+            without suggestions.
+        proposals:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/ProtocolProposal"
+          description: Up to 20 that are not stored yet, the most reported first.
     ProtocolSearch:
       type: object
       description: One search of one source.

@@ -92,7 +92,7 @@ operations:
     tag: Analyses
     summary: Propose analyses from the final answers
     description: >-
-      Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing. It joins
+      Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing. Outside `protocol`, it joins
       only arms whose names differ in their dose. A time such as "Visit 1" may be a baseline, so until it is sorted it is proposed only
       if there is no other. Counts are proposed as an odds ratio if a case-control study gives some of them.
     response: {proposals: [{definition: *definition, studyCount: 4, times: [{name: 6 weeks, studyCount: 4}], units: [{name: mm, studyCount: 4}]}], sorting: *sorting, arms: [], forms: [], outcomeSorting: *outcomeSorting, outcomes: [], times: []}
@@ -607,6 +607,8 @@ types:
       cautions: Why the result is fragile, with the numbers of the other model.
       otherModels: Those numbers. Versions that were saved before 0.9.0 lack them.
       otherCorrelations: For correlated rows, the total at a correlation of 0.2 and of 0.8.
+      trialCount: The studies in the total whose recorded design is a trial.
+      observationalCount: Those that are cohort, case-control or cross-sectional studies.
       predictionNote: Why there is no prediction interval, or why it is too narrow. Only below five studies.
       regression: The meta-regression, if the definition has moderators.
       bubbleSvg: The bubble plot, for a regression with a numeric moderator.
@@ -694,6 +696,28 @@ types:
       studyCount: The studies that report this comparison and outcome, at any time.
       times: All times of these results after baseline, the most frequent first. The definition has the most frequent follow-up, and similar ones.
       units: All their units or scales, the most frequent first.
+  proposed_study:
+    description: A row of a proposed plot, or a study that would wait.
+    members:
+      label: As the plot prints it.
+      intervention: The row's treated arms. Several are combined, and joined by " + ".
+      comparator: Its controls, likewise.
+      time: Its follow-up.
+      explanation: Why the study would wait.
+  protocol_proposal:
+    description: A listed outcome at each study's longest follow-up, with all interventions against their controls.
+    members:
+      definition: For CreateAnalysis, with the `sorting` beside these proposals.
+      studyCount: The studies in its total. A row that is not estimable does not count.
+      rows: The rows that its plot would have.
+      waiting: The studies that would need attention first.
+  protocol_proposals:
+    description: The analyses that follow from the protocol's outcomes.
+    members:
+      sorting: >-
+        While no arm is sorted, the marked controls are in one intervention and their studies' other arms in another. Those of an analysis
+        that was planned earlier are reused. Afterwards it is the stored sorting, without suggestions.
+      proposals: Up to 20 that are not stored yet, the most reported first.
   analysis_proposals:
     description: What the final answers offer for analysis.
     members:
@@ -704,3 +728,4 @@ types:
       outcomeSorting: The stored sorting of outcomes and times.
       outcomes: The outcomes' names, the most frequent first.
       times: The times' names, likewise.
+      protocol: Absent unless its sorting has exactly two interventions.

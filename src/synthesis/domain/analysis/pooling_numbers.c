@@ -245,6 +245,21 @@ static void show_other_models(const struct evd_meta_result *meta, struct evd_ana
     if (view->other_models.count == 0) view->other_models.items = NULL;
 }
 
+static void count_designs(struct evd_pooling *pooling, struct evd_arena *arena) {
+    struct evd_uuid_map counted;
+    evd_uuid_map_init(&counted, arena, pooling->meta.row_count + 1);
+    pooling->view.trial_count = pooling->view.observational_count = 0;
+    for (size_t i = 0; pooling->details != NULL && i < pooling->meta.row_count; i++) {
+        const evd_uuid study = pooling->meta.rows[i].study_id;
+        if (pooling->meta.row_results[i].effect.estimability != EVD_META_ESTIMABLE ||
+            evd_uuid_map_get(&counted, study) != NULL)
+            continue;
+        evd_uuid_map_put(&counted, study, pooling);
+        pooling->view.trial_count += pooling->details[i].design == EVD_DESIGN_TRIAL;
+        pooling->view.observational_count += evd_design_is_observational(pooling->details[i].design);
+    }
+}
+
 void evd_pooling_show_numbers(struct evd_pooling *pooling, struct evd_arena *arena) {
     const struct evd_meta_result *meta = &pooling->meta;
     struct evd_analysis_result *view = &pooling->view;
@@ -255,6 +270,7 @@ void evd_pooling_show_numbers(struct evd_pooling *pooling, struct evd_arena *are
     view->unconverted = fit_of(meta->unconverted, arena);
     show_subgroups(pooling, arena);
     show_settings(pooling, arena);
+    count_designs(pooling, arena);
     if (meta->regression != NULL) view->regression = regression_of(meta, arena);
     show_asymmetry(&meta->egger, view, arena);
     show_other_correlations(meta, view, arena);

@@ -2,6 +2,8 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/records/list.h"
+#include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "evidenced/synthesis/domain/analysis/review_methods.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/analysis/candidate.h"
@@ -13,11 +15,12 @@
 #include <assert.h>
 #include <math.h>
 
-enum { FIRST_MEASURE = EVD_NONE_OF_effect_measure + 1 };
+enum { FIRST_MEASURE = EVD_NONE_OF_effect_measure + 1, MOST_PROTOCOL_PROPOSALS = 20 };
 
 /* The results of one outcome, in a whole form or in one comparison. */
 struct group {
     const struct evd_form_data *form;
+    evd_uuid outcome;
     struct evd_text intervention, comparator; /* as the first result has them */
     size_t forward, backward;                 /* results that have them in that order, and in the other */
     struct evd_name_tally times, units, subgroups;
@@ -27,6 +30,7 @@ struct group {
 };
 
 struct survey {
+    const struct evd_review_methods *methods;
     struct evd_sorted_names names;
     struct evd_sorted_arms arms;
     struct evd_uuid_map followed_up;   /* the outcomes that have a result after the baseline */
@@ -102,6 +106,7 @@ static void add_comparison(struct survey *survey, const struct evd_form_data *fo
     struct group *group = add_to_group(&survey->comparisons, term, study, result, survey->arena);
     if (group->form == NULL) {
         group->form = form;
+        group->outcome = result->outcome.key;
         group->intervention = wanted.intervention;
         group->comparator = wanted.comparator;
     }
@@ -337,6 +342,9 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
     if (measure->change_scores == EVD_CHANGES_APART &&
         group->scores[EVD_SCORE_CHANGE] > group->scores[EVD_SCORE_FINAL] + group->scores[EVD_NONE_OF_score_type])
         definition.score = evd_name_of(EVD_SCORE_CHANGE);
+    definition = evd_definition_with_methods(&definition, survey->methods);
+    definition.prediction = evd_name_of(EVD_PREDICTION_T);
+    definition.asymmetry_test = evd_proposed_asymmetry_test(&definition, survey->methods);
     return (struct evd_analysis_proposal){.definition = evd_arena_copy(arena, &definition, sizeof definition),
                                           .study_count = (int64_t)comparison->study_count,
                                           .times = {time, group->times.count},
@@ -361,39 +369,128 @@ static void drop_stored(struct survey *survey, const struct evd_analysis_plan *p
     }
 }
 
+/* Under the view's sorting, whose forms it sets. The comparisons that are stored come last, without studies. */
+static struct survey survey_of(const struct evd_analysis_plan *plan, const struct evd_review_data *data,
+                               struct evd_analysis_proposals *view, struct evd_arena *arena) {
+    struct survey survey = {
+        .methods = evd_review_methods_of(plan), .arms = evd_sorted_arms_of(plan, view->sorting, arena), .arena = arena};
+    assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS);
+    evd_uuid_map_init(&survey.followed_up, arena, EVD_LIMIT_ANALYSES);
+    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next) {
+        if (!form->has_results && form->tool_count == 0) continue;
+        evd_sorted_names_for(&survey.names, plan, form->id, arena);
+        struct evd_analysed_form shown = survey_form(&survey, form);
+        if (data->glossary != NULL) show_ids(data->glossary, form, &shown, arena);
+        EVD_LIST_PUT(arena, view->forms, NULL, &shown);
+    }
+    drop_stored(&survey, plan);
+    evd_name_tally_sort(&survey.comparisons);
+    return survey;
+}
+
 struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_plan *plan,
                                                    const struct evd_review_data *data, struct evd_arena *arena) {
     struct evd_analysis_proposals view = {.proposals.items =
                                               EVD_NEW_ARRAY(arena, struct evd_analysis_proposal, EVD_LIMIT_ANALYSES)};
-    size_t form_count = 0;
-    assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS);
     view.outcome_sorting = evd_arena_copy(arena, evd_outcome_sorting_of(plan), sizeof *view.outcome_sorting);
     evd_arms_suggest(plan, data, &view, arena);
-    struct survey survey = {.arms = evd_sorted_arms_of(plan, view.sorting, arena), .arena = arena};
-    evd_uuid_map_init(&survey.followed_up, arena, EVD_LIMIT_ANALYSES);
-    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
-        form_count++;
-    view.forms.items = EVD_NEW_ARRAY(arena, struct evd_analysed_form, form_count);
-    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next) {
-        if (!form->has_results && form->tool_count == 0) continue;
-        evd_sorted_names_for(&survey.names, plan, form->id, arena);
-        struct evd_analysed_form *shown = &view.forms.items[view.forms.count++];
-        *shown = survey_form(&survey, form);
-        if (data->glossary != NULL) show_ids(data->glossary, form, shown, arena);
-    }
     evd_sortable_names_show(plan, data, &view, arena);
-    drop_stored(&survey, plan);
-    evd_name_tally_sort(&survey.comparisons);
+    const struct survey survey = survey_of(plan, data, &view, arena);
     for (size_t i = 0; i < survey.comparisons.count && i < EVD_LIMIT_ANALYSES; i++) {
         struct evd_name_count *each = survey.comparisons.items[i];
         if (each->study_count == 0) break;
         view.proposals.items[view.proposals.count++] = proposal_of(each, data, &survey);
     }
-    for (size_t i = 0; i < view.proposals.count; i++) {
-        struct evd_analysis_definition *definition = view.proposals.items[i].definition;
-        *definition = evd_definition_with_methods(definition, evd_review_methods_of(plan));
-        definition->prediction = evd_name_of(EVD_PREDICTION_T);
-        definition->asymmetry_test = evd_proposed_asymmetry_test(definition, evd_review_methods_of(plan));
+    return view;
+}
+
+/* The protocol's analyses. */
+
+/* A window cannot place "End of treatment". Such a time is listed, unless one of its studies has another follow-up. */
+static struct evd_texts only_unplaced_times(const struct evd_name_tally *times, struct evd_arena *arena) {
+    struct evd_uuid_map studies, with_several;
+    struct evd_texts found = {0};
+    evd_uuid_map_init(&studies, arena, 1);
+    evd_uuid_map_init(&with_several, arena, 1);
+    for (size_t i = 0; i < times->count; i++)
+        for (struct evd_name_use *use = times->items[i]->uses; use != NULL; use = use->earlier)
+            evd_uuid_map_put(evd_uuid_map_get(&studies, use->study->id) == NULL ? &studies : &with_several,
+                             use->study->id, use);
+    for (size_t i = 0; i < times->count && found.count < EVD_LIMIT_ANALYSIS_NAMES; i++) {
+        bool is_listed = evd_follow_up_of(times->items[i]->term.name).kind == EVD_FOLLOW_UP_UNKNOWN;
+        for (struct evd_name_use *use = times->items[i]->uses; use != NULL; use = use->earlier)
+            is_listed &= evd_uuid_map_get(&with_several, use->study->id) == NULL;
+        if (is_listed) EVD_LIST_PUT(arena, found, NULL, &times->items[i]->term.name);
+    }
+    return found;
+}
+
+static struct evd_text joined(struct evd_texts names, struct evd_arena *arena) {
+    struct evd_text text = EVD_TEXT("");
+    for (size_t i = 0; i < names.count; i++)
+        text = evd_names_join(text, " + ", names.items[i], arena);
+    return text;
+}
+
+/* Pools it, so that the proposal promises exactly what the plot will have. */
+static struct evd_protocol_proposal preview_of(struct evd_analysis_definition *definition,
+                                               struct evd_request_naming naming, const struct evd_review_data *data,
+                                               struct evd_arena *scratch) {
+    struct evd_arena *arena = naming.arena;
+    struct evd_analysis *analysis = EVD_NEW(scratch, struct evd_analysis);
+    const struct evd_arena_mark mark = evd_arena_mark(scratch);
+    analysis->definition = evd_definition_identify(definition, NULL, naming);
+    const struct evd_pooling *pooling = evd_analysis_pool_unchecked(analysis, naming.plan, data, scratch);
+    const struct evd_analysis_result *result = &pooling->view;
+    struct evd_protocol_proposal view = {
+        .definition = analysis->definition,
+        .study_count = (int64_t)pooling->meta.overall.study_count,
+        .rows = {EVD_NEW_ARRAY(arena, struct evd_proposed_study, result->rows.count), result->rows.count},
+        .waiting.items = EVD_NEW_ARRAY(arena, struct evd_proposed_study, result->studies.count)};
+    for (size_t i = 0; i < result->rows.count; i++)
+        view.rows.items[i] =
+            (struct evd_proposed_study){.label = evd_text_copy(arena, result->rows.items[i].label),
+                                        .intervention = joined(pooling->details[i].arms[EVD_SIDE_INTERVENTION], arena),
+                                        .comparator = joined(pooling->details[i].arms[EVD_SIDE_COMPARATOR], arena),
+                                        .time = evd_text_copy(arena, result->rows.items[i].time)};
+    for (size_t i = 0; i < result->studies.count; i++) {
+        const struct evd_analysis_study *each = &result->studies.items[i];
+        if (each->is_finding && each->reason.size_bytes > 0)
+            view.waiting.items[view.waiting.count++] = (struct evd_proposed_study){
+                .label = evd_text_copy(arena, each->label), .explanation = evd_text_copy(arena, each->explanation)};
+    }
+    evd_arena_rewind(scratch, mark);
+    return view;
+}
+
+struct evd_protocol_proposals *evd_protocol_analyses_propose(const struct evd_analysis_plan *stored,
+                                                             const struct evd_review_data *data, int level,
+                                                             struct evd_arena *arena) {
+    struct evd_analysis_plan plan = *stored;
+    plan.sorting = evd_arms_suggest_sides(stored, data, arena);
+    if (plan.sorting == NULL) return NULL;
+    evd_plan_date_arms(&plan, stored, INT64_MAX, arena); /* as if it were stored after every correction of a name */
+    const struct evd_request_naming naming = {.glossary = data->glossary, .plan = &plan, .arena = arena};
+    const struct survey survey =
+        survey_of(&plan, data, &(struct evd_analysis_proposals){.sorting = plan.sorting}, arena);
+    struct evd_protocol_proposals *view = EVD_NEW(arena, struct evd_protocol_proposals);
+    struct evd_arena *scratch = EVD_NEW(arena, struct evd_arena);
+    evd_arena_init_child(scratch, arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    view->sorting = plan.sorting;
+    for (size_t i = 0; i < survey.comparisons.count && view->proposals.count < MOST_PROTOCOL_PROPOSALS; i++) {
+        struct evd_name_count *each = survey.comparisons.items[i];
+        const struct group *group = each->extra;
+        const struct evd_glossary_entry *listed = evd_glossary_find(data->glossary, group->outcome);
+        if (each->study_count == 0 || group->comparator.size_bytes == 0 || listed == NULL || listed->is_question ||
+            listed->is_removed)
+            continue;
+        struct evd_analysis_definition *definition = proposal_of(each, data, &survey).definition;
+        definition->name = evd_text_cut(each->term.name, EVD_LIMIT_NAME_BYTES);
+        definition->times = only_unplaced_times(&group->times, arena);
+        definition->window = EVD_NEW(arena, struct evd_time_window);
+        evd_analysis_definition_keep_usable(definition, level);
+        const struct evd_protocol_proposal proposal = preview_of(definition, naming, data, scratch);
+        if (proposal.rows.count > 0) EVD_LIST_PUT(arena, view->proposals, NULL, &proposal);
     }
     return view;
 }

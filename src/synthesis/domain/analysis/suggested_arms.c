@@ -1,5 +1,6 @@
 #include "synthesis/domain/analysis/suggested_arms.h"
 
+#include "evidenced/base/buffer.h"
 #include "evidenced/synthesis/domain/results/arm_name.h"
 #include "synthesis/domain/analysis/tally.h"
 
@@ -176,4 +177,82 @@ void evd_arms_suggest(const struct evd_analysis_plan *plan, const struct evd_rev
         sorting->arms.items[sorting->arms.count++] =
             (struct evd_arm_assignment){.arm = arms[i].name, .intervention = *id};
     }
+}
+
+/* Interventions against controls. Arrays of two are indexed by `is_control`. */
+
+struct sided_arm {
+    evd_uuid study;
+    const struct evd_study_arm *arm;
+};
+
+/* Only a study that has both a marked control and another arm shows which side an arm is on. */
+static const struct sided_arm *sided_arms(const struct evd_review_data *data, struct evd_arena *arena,
+                                          size_t *ret_count) {
+    struct evd_buffer found;
+    evd_buffer_init(&found, arena, EVD_KIB);
+    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
+        for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next) {
+            size_t controls = 0;
+            for (size_t i = 0; i < study->arm_count; i++)
+                controls += study->arms[i].is_control;
+            for (size_t i = 0; controls > 0 && controls < study->arm_count && i < study->arm_count; i++)
+                evd_buffer_add(&found, &(struct sided_arm){study->id, &study->arms[i]}, sizeof(struct sided_arm));
+        }
+    *ret_count = found.size_bytes / sizeof(struct sided_arm);
+    return (const struct sided_arm *)found.bytes;
+}
+
+/* A side whose arms differ only in their dose is named after them. */
+static void add_sides(struct evd_arm_sorting *sorting, const struct sided_arm *arms, size_t count,
+                      struct evd_arena *arena) {
+    struct evd_term stems[2] = {0};
+    bool differ[2] = {false};
+    for (const struct sided_arm *each = arms; each < arms + count; each++) {
+        const struct evd_term stem = evd_term_of(evd_arm_without_dose(each->arm->name.name, arena), arena);
+        const bool side = each->arm->is_control;
+        if (evd_term_is_empty(stems[side])) stems[side] = stem;
+        differ[side] |= evd_term_is_empty(stem) || !evd_terms_equal(stem, stems[side]);
+    }
+    if (differ[false]) stems[false] = evd_term_of(EVD_TEXT("Intervention"), arena);
+    if (differ[true]) stems[true] = evd_term_of(EVD_TEXT("Control"), arena);
+    const bool clash = evd_terms_equal(stems[false], stems[true]);
+    sorting->interventions.items = EVD_NEW_ARRAY(arena, struct evd_intervention, 2);
+    add_intervention(sorting, clash ? EVD_TEXT("Intervention") : stems[false].name, arena);
+    add_intervention(sorting, clash ? EVD_TEXT("Control") : stems[true].name, arena);
+}
+
+struct evd_arm_sorting *evd_arms_suggest_sides(const struct evd_analysis_plan *plan, const struct evd_review_data *data,
+                                               struct evd_arena *arena) {
+    struct evd_arm_sorting *sorting = evd_arena_copy(arena, plan->sorting, sizeof *sorting);
+    size_t count = 0;
+    const struct sided_arm *arms = sorting->arms.count > 0 ? NULL : sided_arms(data, arena, &count);
+    const bool is_planned = sorting->interventions.count > 0;
+    if (count > 0 && !is_planned) add_sides(sorting, arms, count, arena);
+    if (sorting->interventions.count != 2) return NULL;
+    if (count == 0) return sorting;
+    struct evd_text ids[2] = {sorting->interventions.items[0].id, sorting->interventions.items[1].id};
+    const struct evd_analysis *planned = plan->analyses.items, *end = planned + plan->analyses.count;
+    while (planned < end && planned->definition->comparator.size_bytes == 0)
+        planned++;
+    if (is_planned && planned == end) return NULL; /* no record says which of the two is the control */
+    if (is_planned) {
+        ids[false] = planned->definition->intervention;
+        ids[true] = planned->definition->comparator;
+    }
+    /* A name that is on both sides stays unsorted, with an exception for each of its studies. */
+    struct carrying carrying = {.sorting = sorting};
+    struct evd_uuid_map seen;
+    evd_uuid_map_init(&seen, arena, count);
+    evd_uuid_map_init(&carrying.added, arena, count);
+    evd_uuid_map_init(&carrying.unsorted, arena, 1);
+    for (const struct sided_arm *each = arms; each < arms + count; each++) {
+        struct evd_text *id = &ids[each->arm->is_control], *other = evd_uuid_map_get(&seen, each->arm->name.key);
+        if (other != NULL && other != id) evd_uuid_map_put(&carrying.unsorted, each->arm->name.key, id);
+        evd_uuid_map_put(&seen, each->arm->name.key, id);
+    }
+    sorting->arms.items = EVD_NEW_ARRAY(arena, struct evd_arm_assignment, count);
+    for (const struct sided_arm *each = arms; each < arms + count; each++)
+        add_name(&carrying, each->study, each->arm->name, ids[each->arm->is_control]);
+    return sorting->arms.count <= EVD_LIMIT_ARM_NAMES ? sorting : NULL;
 }

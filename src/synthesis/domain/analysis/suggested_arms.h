@@ -10,4 +10,11 @@
 void evd_arms_suggest(const struct evd_analysis_plan *plan, const struct evd_review_data *data,
                       struct evd_analysis_proposals *view, struct evd_arena *arena);
 
+/**
+ * The sorting with the review's one comparison. If nobody has sorted an arm, the marked controls form one intervention
+ * and their studies' other arms another. Otherwise it is the stored one. NULL unless it has exactly two interventions.
+ */
+struct evd_arm_sorting *evd_arms_suggest_sides(const struct evd_analysis_plan *plan, const struct evd_review_data *data,
+                                               struct evd_arena *arena);
+
 #endif

@@ -83,7 +83,10 @@ static void add_ids(struct evd_call *call, const struct evd_report_analyses *ana
             evd_definition_identify(view->proposals.items[i].definition, NULL, naming);
 }
 
-static void remove_ids(const struct evd_analysis_proposals *view) {
+static void remove_ids(const struct evd_analysis_proposals *view, struct evd_arena *arena) {
+    for (size_t i = 0; view->protocol != NULL && i < view->protocol->proposals.count; i++)
+        view->protocol->proposals.items[i].definition =
+            evd_definition_without_ids(view->protocol->proposals.items[i].definition, arena);
     memset(&view->outcome_sorting->ids, 0, sizeof view->outcome_sorting->ids);
     for (size_t i = 0; i < view->sorting->arms.count; i++)
         view->sorting->arms.items[i].key = evd_uuid_nil();
@@ -118,7 +121,8 @@ static void proposals_read(struct evd_call *call, const struct evd_export_stream
     const struct evd_report_analyses *analyses = read_analyses(call, EVD_REPORT_PROPOSALS, file);
     (void)stream;
     if (analyses == NULL) return;
-    const struct evd_analysis_proposals view = evd_analyses_propose(analyses->plan, &analyses->data, arena);
+    struct evd_analysis_proposals view = evd_analyses_propose(analyses->plan, &analyses->data, arena);
+    view.protocol = evd_protocol_analyses_propose(analyses->plan, &analyses->data, evd_call_level(call), arena);
     for (size_t i = 0; i < view.proposals.count; i++)
         evd_analysis_definition_keep_usable(view.proposals.items[i].definition, evd_call_level(call));
     for (size_t i = 0; evd_call_level(call) < EVD_LEVEL_METHODS && i < view.forms.count; i++) {
@@ -128,7 +132,7 @@ static void proposals_read(struct evd_call *call, const struct evd_export_stream
     if (evd_call_level(call) >= EVD_LEVEL_IDS)
         add_ids(call, analyses, &view);
     else
-        remove_ids(&view);
+        remove_ids(&view, arena);
     if (view.sorting->arms.count > EVD_LIMIT_ARM_NAMES)
         file->outcome = evd_size_exceeded(arena, EVD_LIMIT_ARM_NAMES, "names of arms in a review's analyses");
     else

@@ -8,4 +8,12 @@
 struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_plan *plan,
                                                    const struct evd_review_data *data, struct evd_arena *arena);
 
+/**
+ * For each listed outcome without such an analysis: all interventions against their controls, at each study's longest
+ * follow-up. The definitions have ids, and suit a store of this level. NULL if the review has no single comparison.
+ */
+struct evd_protocol_proposals *evd_protocol_analyses_propose(const struct evd_analysis_plan *stored,
+                                                             const struct evd_review_data *data, int level,
+                                                             struct evd_arena *arena);
+
 #endif
