@@ -3,7 +3,21 @@ import { passageOf, type Quote } from '../../rules/quote';
 import { useLoad } from '../../ui/hooks';
 import { readFile } from '../full-texts/transfer';
 import { loadPdfBundle } from './load';
+import type { Strip } from './strip';
 import { useReadableFiles } from './use-readable-files';
+
+/** Pixels for each point, so that a table's 7-point type is as large as the console's. A wider strip scrolls. */
+const ZOOM = 1.9;
+const PADDING = 16;
+
+/** Shows as much as possible of the headings to the left of the mark and above it, but always its start. */
+function scrollToMark(frame: HTMLElement, { mark }: Strip) {
+  const [left, top, width, height] = mark.map((points) => points * ZOOM) as Strip['mark'];
+  frame.scrollTo(
+    Math.min(left - PADDING, left + width + 4 * PADDING - frame.clientWidth),
+    Math.min(top, top + height + PADDING - frame.clientHeight),
+  );
+}
 
 /** The quote as its page prints it. Until that is drawn, or if it cannot be, its text. Key it by the file. */
 export function QuoteStrip({ study, quote }: { study: string; quote: Quote }) {
@@ -21,16 +35,21 @@ export function QuoteStrip({ study, quote }: { study: string; quote: Quote }) {
   const strip = useLoad(async () => {
     if (!opened.value || !quote.rectangles?.length) return undefined;
     const marker = getComputedStyle(document.body).getPropertyValue('--paper-marker');
-    return { quote, url: await opened.value.stripOf(opened.value.pdf, passageOf(quote), marker) };
+    return { quote, ...(await opened.value.stripOf(opened.value.pdf, passageOf(quote), marker)) };
   }, [opened.value, quote]);
   const obstacle =
     files && !file
       ? 'The quoted file is no longer attached.'
       : Boolean(opened.error ?? strip.error) && 'The page could not be drawn.';
   return (
-    <div class="excerpt">
+    <div class="excerpt" role="group" aria-label="The quoted passage" tabIndex={0}>
       {strip.value?.quote === quote ? (
-        <img src={strip.value.url} alt={`Page ${quote.page}, around “${quote.text}”`} />
+        <img
+          src={strip.value.url}
+          alt={`Page ${quote.page}, around “${quote.text}”`}
+          width={Math.round(strip.value.width * ZOOM)}
+          onLoad={({ currentTarget }) => scrollToMark(currentTarget.parentElement!, strip.value!)}
+        />
       ) : (
         <p>
           {quote.figure ? quote.text : `“${quote.text}”`} {obstacle}

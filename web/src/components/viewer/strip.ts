@@ -22,16 +22,19 @@ function inkedColumns({ data, width }: ImageData): [number, number] {
   return first <= last ? [first, last] : [0, width];
 }
 
-/** A data URL, across the page without its margins. `marker` is a CSS colour. */
+/** `width` and `mark` (left, top, width, height) are in points. */
+export type Strip = { url: string; width: number; mark: [number, number, number, number] };
+
+/** Across the page without its margins. `marker` is a CSS colour. */
 export async function stripOf(
   pdf: PDFDocumentProxy,
   { page: number, rectangles }: Passage,
   marker: string,
-): Promise<string> {
+): Promise<Strip> {
   const page = await pdf.getPage(number);
   const { width, height } = page.getViewport({ scale: SCALE });
   const marks = rectangles.map((rectangle) => rotated(rectangle, page.rotate));
-  const [, y, , markHeight] = enclosing(marks);
+  const [x, y, markWidth, markHeight] = enclosing(marks);
   const top = Math.max(0, y * height - ABOVE * SCALE);
   const bottom = Math.min(height, (y + markHeight) * height + BELOW * SCALE);
   const canvas = Object.assign(document.createElement('canvas'), { width, height: bottom - top });
@@ -45,5 +48,10 @@ export async function stripOf(
   const cropped = context.getImageData(left, 0, Math.min(canvas.width, last + MARGIN * SCALE) - left, canvas.height);
   canvas.width = cropped.width;
   context.putImageData(cropped, 0, 0);
-  return canvas.toDataURL();
+  const mark = [x * width - left, y * height - top, markWidth * width, markHeight * height];
+  return {
+    url: canvas.toDataURL(),
+    width: canvas.width / SCALE,
+    mark: mark.map((each) => each / SCALE) as Strip['mark'],
+  };
 }
