@@ -38,7 +38,7 @@ test('the funnel has each stage, and leaves out what blinding hides', () => {
   assert.deepEqual(lines(overview({ included: 12, excluded: 16 })), [
     ['A', 28, 'of 32', '16 excluded'],
     ['Included', 12, 'reports'],
-    ['X', 11, 'of 12', '7 finalised'],
+    ['X', 11, 'of 12', '5 to finalise'],
   ]);
   assert.deepEqual(lines(overview(undefined, true)), [
     ['A', 28, 'of 32', 'Screened by you'],

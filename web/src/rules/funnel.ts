@@ -91,12 +91,22 @@ function includedStep(overview: Overview, last?: Step): FunnelStep[] {
   return [{ title: 'Included', path: 'included', done: included, total: included, unit, captions: [], steps: [] }];
 }
 
+/**
+ * A study leaves the step's `done` while additions or corrections wait, although its final answers are still pooled.
+ * So `done` is never called "finalised": the caption counts what is left. A queried study has been finalised.
+ */
+function finalisedCaption({ done, total, waiting }: Step): string {
+  const queries = waiting.find(({ kind }) => kind === 'queries');
+  const left = total - done - (queries ? queries.forYou + queries.forOthers + (queries.forNobody ?? 0) : 0);
+  return left > 0 ? `${printed(left)} to finalise` : `${printed(total)} finalised`;
+}
+
 function extractionStep(overview: Overview, step: Step): FunnelStep {
   const comparison = ofStage(overview, 'comparison', step);
   const fullTexts = ofStage(overview, 'screening', step) ? undefined : ofStage(overview, 'fullTexts', step);
   const captions = stated(
     step.blinded && 'Counts are hidden, because they would reveal votes',
-    comparison && comparison.total > 0 && `${printed(comparison.done)} finalised`,
+    comparison && comparison.total > 0 && finalisedCaption(comparison),
   );
   return {
     title: stepTitle(step, overview.steps),
