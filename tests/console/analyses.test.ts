@@ -1,9 +1,10 @@
 // From final answers to a forest plot, from the plot to the paper, and back with a correction.
 import assert from 'node:assert/strict';
 import { analysedReview, plotRow, pooled } from './analyses.js';
+import { body } from '../http/support/screening.js';
 import { audit, boxOf, click, picture, question, sees, visit } from './browser.js';
 import { setUpStories, story } from './stories.js';
-import { countActions } from './tables.js';
+import { countActions, listing } from './tables.js';
 import { giveReason } from './reasons.js';
 
 setUpStories();
@@ -52,4 +53,44 @@ story('a plot takes two clicks and its source a third, and it follows a correcti
   await giveReason(page);
   await plotRow(page, 'Abbott', '−17.00').waitFor();
   await pooled(page, '−13.00');
+});
+
+story('two clicks lead from the Overview to the protocol’s analysis, and a later arm joins with one', async () => {
+  const template = listing({ Death: { type: 'events', event: { name: 'death', is: 'unwanted' } } });
+  const { review, page, add } = await analysedReview({ template });
+  const statements = { kind: 'intervention', subjects: 'people', intervention: 'SGLT2 inhibitors' };
+  await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements }));
+  const deaths = (time: string, arms: Record<string, number>, study = {}) => ({
+    arms,
+    time,
+    study,
+    format: 'events',
+    outcome: { listed: 'o0' },
+    rows: Object.values(arms).map((events) => ({ events, participants: 100 })),
+  });
+  await add({
+    Abbott: deaths('3.1 years', { 'Empagliflozin 10 mg': 9, 'Empagliflozin 25 mg': 11, Placebo: 20 }),
+    Baker: deaths('36 weeks', { Dapagliflozin: 5, 'Matching placebo': 10 }),
+    Chen: deaths('2 years', { Canagliflozin: 8, 'Usual care': 16 }, { design: 'cohort' }),
+  });
+  await visit(page, 'Overview');
+  await page.reload();
+  const clicks = await countActions(page);
+  await page.getByRole('link', { name: 'Summarise the studies' }).click();
+  await sees(page, 'Risk ratio, from 3 studies');
+  await sees(page.getByRole('row', { name: 'Baker 2020 Dapagliflozin Matching placebo' }), '36 weeks');
+  assert.equal(await page.getByRole('button', { name: 'Create the forest plot' }).count(), 1);
+  await audit(page, 'protocol-analysis');
+  await click(page, 'Create the forest plot');
+  await pooled(page, /0\.50 .*3 studies/);
+  assert.equal(await clicks(), 2);
+  await sees(page, 'Death at 36 weeks to 3.1 years: SGLT2 inhibitors versus Control');
+  await sees(page, 'Mixes 2 trials and 1 observational study');
+  await page.getByText('What do REML and Wald mean?').press('Enter');
+  await sees(page, 'Restricted maximum likelihood. A random-effects model');
+
+  await add({ Diaz: deaths('1 year', { Ertugliflozin: 4, Placebo: 8 }) });
+  await page.reload();
+  await click(question(page, 'Where does “Ertugliflozin” belong?'), 'SGLT2 inhibitors');
+  await pooled(page, '4 studies');
 });

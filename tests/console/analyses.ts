@@ -67,12 +67,13 @@ function answersOf({
 export async function analysedReview({
   target = 1,
   consensus = true,
+  template = OUTCOMES.definition.questions,
   questions = [] as Schemas['QuestionInput'][],
 } = {}) {
   const review = await Review.create(daemon, 'Ibuprofen for knee pain'),
     ada = await review.member('reviewer', 'admin');
   const team = target === 1 ? [ada] : [ada, await review.member('reviewer')];
-  await review.addForm({ target }, [...OUTCOMES.definition.questions, ...questions]);
+  await review.addForm({ target }, [...template, ...questions]);
   if (consensus) await body(ada.post(`${review.path}/forms/${review.form}/consensus`, { consensus }));
   const page = await open(ada, `/projects/${review.project}/work`);
   await page.setViewportSize(LAPTOP);

@@ -23,3 +23,9 @@ export function effectText(format: EffectFormat, { estimate, interval }: Effect 
 
 export const sizeText = ({ rowCount, studyCount }: Schemas['AnalysisFit']) =>
   (rowCount > studyCount ? `${count(rowCount, 'comparison')} from ` : '') + count(studyCount, 'study', 'studies');
+
+/** "2 trials and 1 observational study", if a total pools both. Otherwise empty. */
+export function mixedDesignsText({ trialCount, observationalCount }: Partial<Schemas['AnalysisResult']>): string {
+  if (!trialCount || !observationalCount) return '';
+  return `${count(trialCount, 'trial')} and ${count(observationalCount, 'observational study', 'observational studies')}`;
+}

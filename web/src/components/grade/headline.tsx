@@ -2,7 +2,7 @@ import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
 import { measureOf } from '../../rules/analysis';
 import type { Conclusion } from '../../rules/conclusions';
-import { effectFormatOf, effectText, sizeText } from '../../rules/result-text';
+import { effectFormatOf, effectText, mixedDesignsText, sizeText } from '../../rules/result-text';
 import { Certainty } from './certainty';
 
 type Props = {
@@ -18,6 +18,7 @@ export function Headline({ result, conclusion, children }: Props) {
   const { definition } = analysis;
   const unit = measureOf(definition).hasUnit && definition.unit;
   const statement = pooled && conclusion?.statement;
+  const designs = pooled && mixedDesignsText(result);
   const estimate = pooled && (
     <p class={statement ? 'pooled' : 'pooled sentence'} role="status">
       {measureName}
@@ -30,6 +31,7 @@ export function Headline({ result, conclusion, children }: Props) {
       <div class="row facts">
         {pooled && conclusion && <Certainty row={conclusion} />}
         {statement && estimate}
+        {designs && <span class="badge warn">Mixes {designs}</span>}
         {children}
       </div>
     </>

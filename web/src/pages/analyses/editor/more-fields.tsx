@@ -1,4 +1,5 @@
 import { isUpgradePending, METHODS_LEVEL } from '../../../api/upgrade';
+import { Terms } from '../../../components/terms/terms';
 import { measureOf, modelOf } from '../../../rules/analysis';
 import { MODELS, TRIM_AND_FILL } from '../../../rules/model-names';
 import { Choice } from '../../../ui/controls';
@@ -108,6 +109,7 @@ export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
           onChange={(biasResults) => onChange({ biasResults })}
         />
         <small>To leave out a study or choose between its results, use the list under the plot.</small>
+        <Terms of={['REML', 'Wald', 'Hartung-Knapp']} />
       </div>
     </details>
   );

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { Button } from '../../../ui/controls';
+import { Button, Choice } from '../../../ui/controls';
 import { withoutSigns } from '../conversions/conversions';
 import { SETTINGS } from '../definition';
 import { timeText } from '../wording';
@@ -10,7 +10,9 @@ import { WindowFields } from './window-fields';
 export function OutcomeFields(props: FieldsProps) {
   const { definition, onChange } = props;
   const { times } = definition;
-  const [startsWithWindow] = useState(Boolean(definition.window));
+  // A window without ends or a preferred time takes each study's latest result.
+  const takesLongest = Boolean(definition.window && !Object.values(definition.window).some(Boolean));
+  const [startsWithWindow] = useState(Boolean(definition.window) && !takesLongest);
 
   /** Another outcome must not inherit the unit, direction and judgements of the one that it replaces. */
   function chooseOutcomes(outcomes: string[]) {
@@ -62,6 +64,9 @@ export function OutcomeFields(props: FieldsProps) {
           ))}
         </div>
       )}
+      <Choice checked={takesLongest} onChange={() => onChange({ window: takesLongest ? undefined : {} })}>
+        A study without a ticked time gives its longest follow-up
+      </Choice>
       <details open={startsWithWindow}>
         <summary>{SETTINGS.window}</summary>
         <p class="muted">

@@ -12,11 +12,11 @@ export function NewAnalysis() {
         statements.kind === 'scoping' ? (
           <>
             <NewSynthesis />
-            <Proposals isOptional />
+            <Proposals statements={statements} isOptional />
           </>
         ) : (
           <>
-            <Proposals />
+            <Proposals statements={statements} />
             <NewSynthesis />
           </>
         )

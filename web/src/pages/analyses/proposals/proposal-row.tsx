@@ -11,6 +11,8 @@ type Props = {
   proposal: Schemas['AnalysisProposal'];
   sorting: Sorting;
   arms: Arm[];
+  /** The first of the page has the filled button. */
+  isFirst: boolean;
   action: Action;
   onCreate: () => unknown;
 };
@@ -24,7 +26,7 @@ function namesText(names: ReportedName[], textOf: (name: string) => string, isUs
   return [list(true), list(false)].filter(Boolean).join('. You can add later: ');
 }
 
-export function ProposalRow({ proposal, sorting, arms, action, onCreate }: Props) {
+export function ProposalRow({ proposal, sorting, arms, isFirst, action, onCreate }: Props) {
   const { archived } = useProject();
   const { definition, studyCount, times, units } = proposal;
   return (
@@ -58,7 +60,7 @@ export function ProposalRow({ proposal, sorting, arms, action, onCreate }: Props
           )}
         </dl>
       </div>
-      <Button kind="primary" action={action} disabled={archived} onClick={onCreate}>
+      <Button kind={isFirst ? 'primary' : undefined} action={action} disabled={archived} onClick={onCreate}>
         Create the forest plot
       </Button>
     </li>

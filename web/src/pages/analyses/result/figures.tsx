@@ -1,4 +1,7 @@
 import { useProject } from '../../../api/context';
+import { Terms } from '../../../components/terms/terms';
+import { modelOf } from '../../../rules/analysis';
+import { methodTerms } from '../../../rules/statistical-terms';
 import { Button } from '../../../ui/controls';
 import { Note } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
@@ -20,6 +23,7 @@ const VIEWS = {
 export function Figures({ result }: { result: Result }) {
   const { archived } = useProject();
   const update = useUpdate(result);
+  const { definition } = result.analysis;
   const [query] = useQueryState();
   const views = Object.entries(VIEWS).filter(([name]) => name !== 'regression' || result.regression);
   const view = views.find(([name]) => name === query['view'])?.[0] ?? 'forest';
@@ -41,6 +45,7 @@ export function Figures({ result }: { result: Result }) {
       {view === 'influence' && <LeaveOneOut result={result} />}
       {view === 'regression' && <Regression result={result} regression={result.regression!} />}
       {view === 'funnel' && <FunnelView result={result} />}
+      {result.rows.length > 1 && <Terms of={methodTerms(modelOf(definition), definition.hartungKnapp)} />}
       {result.suggestsHartungKnapp && (
         <Note>
           <span class="grow">

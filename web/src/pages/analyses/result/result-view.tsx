@@ -16,6 +16,7 @@ import { comparisonText } from '../wording';
 import { DoubtsNote } from './doubts-note';
 import { Figures } from './figures';
 import { PaperCard } from './paper-card';
+import { PlannedArms } from './planned-arms';
 import { ResultDownloads } from './result-downloads';
 import { Summary } from './summary';
 import { UnclearNames } from './unclear-names';
@@ -91,6 +92,7 @@ export function ResultView({ analysis, sorting, conclusions, children }: Props) 
               <Summary result={value} conclusion={conclusion} />
               <DoubtsNote result={value} />
               <UnclearNames result={value} />
+              {sorting.arms.length === 0 && definition.comparatorId && !archived && <PlannedArms />}
               {value.lacksDirection && !archived && <MeaningQuestion result={value} sorting={sorting} />}
               {value.rows.length > 0 && <Figures result={value} />}
             </>

@@ -22,7 +22,17 @@ export function ObstacleRemedy({ result, study, sorting, reason, name }: Props) 
       .catch(explainStale);
   switch (reason) {
     case 'unsortedArm':
-      return <MoveForm label={`Intervention for “${armText(name)}”`} sorting={sorting} onMove={sort} />;
+      return (
+        <>
+          <div class="row tight" role="group" aria-label={`Where does “${armText(name)}” belong?`}>
+            <span>“{armText(name)}” is</span>
+            {[result.intervention, result.comparator].map(
+              (side) => side && <Button onClick={() => sort(side)}>{side}</Button>,
+            )}
+          </div>
+          <MoveForm label={`Intervention for “${armText(name)}”`} sorting={sorting} onMove={sort} />
+        </>
+      );
     case 'unsortedOutcome':
       return <NameRemedy result={result} study={study} list="outcomes" name={name} />;
     case 'unsortedTime':

@@ -1,0 +1,48 @@
+// Which proposals are shown, what their sides are called, and the Overview's count of what is left to finalise.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { offersOf, withProtocolNames } from '../../web/src/pages/analyses/proposals/offers.js';
+import { funnelOf } from '../../web/src/rules/funnel.js';
+
+const proposal = (name: string, outcome: string, studyCount: number) => ({
+  definition: { name, formId: 'F', outcomes: [outcome] },
+  studyCount,
+});
+const offered = (planned: object[], proposals: object[]) =>
+  Object.values(offersOf({ proposals, protocol: { proposals: planned } } as any)).map((list) =>
+    list.map(({ definition }) => definition.name).join(''),
+  );
+
+test('proposals of one study, and narrower ones of the same outcome, are folded unless there are no others', () => {
+  const planned = [proposal('a', 'Death', 3), proposal('b', 'Pain', 1)];
+  const others = [proposal('c', 'Death', 2), proposal('d', 'Falls', 2), proposal('e', 'Sleep', 1)];
+  assert.deepEqual(offered(planned, others), ['a', 'b', 'd', 'ce']);
+  assert.deepEqual(offered([planned[1]!], [others[2]!]), ['b', '', 'e', '']);
+  assert.deepEqual(offered([planned[1]!], [others[1]!]), ['', '', 'd', '']);
+});
+
+test('a side of several arms takes the protocol’s words if they are short and distinct', () => {
+  const sorting = {
+    version: 0,
+    interventions: [
+      { id: 'i1', name: 'Intervention' },
+      { id: 'i2', name: 'Placebo' },
+    ],
+    arms: ['Aspirin', 'Heparin', 'Placebo'].map((arm, at) => ({ arm, interventionId: at < 2 ? 'i1' : 'i2' })),
+  };
+  const names = (intervention: string) =>
+    withProtocolNames(sorting, { intervention, comparator: 'Any control' }).interventions.map(({ name }) => name);
+  assert.deepEqual(names('Antithrombotics.'), ['Antithrombotics', 'Placebo']);
+  assert.deepEqual(names('Any antithrombotic drug, at any dose and by any route'), ['Intervention', 'Placebo']);
+  assert.deepEqual(names('placebo'), ['Intervention', 'Placebo']);
+});
+
+test('studies whose final answers stand while more waits are never called “0 finalised”', () => {
+  const captions = (done: number, waiting: object[] = []) => {
+    const steps = ['extraction', 'comparison'].map((kind) => ({ kind, stageId: 'X', done, total: 3, waiting }));
+    return funnelOf({ steps, todo: [] } as any, false).at(-1)!.captions;
+  };
+  assert.deepEqual(captions(0), ['3 to finalise']);
+  assert.deepEqual(captions(0, [{ kind: 'queries', forYou: 1, forOthers: 2 }]), ['3 finalised']);
+  assert.deepEqual(captions(3), ['3 finalised']);
+});

@@ -1,0 +1,42 @@
+import type { ComponentChildren } from 'preact';
+import { useProject } from '../../../api/context';
+import { Field } from '../../../ui/controls';
+import { Card } from '../../../ui/layout';
+import { armsOf, type Sorting } from '../sorting/sorting';
+import { armText } from '../wording';
+
+const SIDES = ['Name of the interventions', 'Name of the controls'];
+
+type Props = {
+  sorting: Sorting;
+  /** Given while the two groups are new, and so can be named here. */
+  onRename?: (sorting: Sorting) => void;
+  /** The proposals, as list items. */
+  children: ComponentChildren;
+};
+
+export function ProtocolCard({ sorting, onRename, children }: Props) {
+  const { link } = useProject();
+  const renamed = (id: string, name: string) => ({
+    ...sorting,
+    interventions: sorting.interventions.map((each) => (each.id === id ? { ...each, name } : each)),
+  });
+  return (
+    <Card title="The protocol’s analysis" actions={<a href={link('arms')}>Group the arms differently</a>}>
+      <p class="muted">
+        All interventions against their controls, at each study’s longest follow-up. Creating a plot confirms that these
+        arms belong together.
+      </p>
+      {onRename && (
+        <div class="side-names">
+          {sorting.interventions.map(({ id, name }, at) => (
+            <Field label={SIDES[at]!} hint={armsOf(sorting, id).map(armText).join('; ')}>
+              <input value={name} onInput={({ currentTarget }) => onRename(renamed(id, currentTarget.value))} />
+            </Field>
+          ))}
+        </div>
+      )}
+      <ul class="list">{children}</ul>
+    </Card>
+  );
+}
