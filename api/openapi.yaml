@@ -39719,6 +39719,11 @@ components:
           items:
             $ref: "#/components/schemas/AnalysisNumber"
           description: The numbers, before any conversion.
+        shownAs:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The same without a time that is not stated. Absent in a version saved before 0.9.0.
     AnalysisStudy:
       type: object
       description: An included study, and its part in the analysis.

@@ -406,6 +406,7 @@ types:
       part: "`intervention`, `comparator`, or `effect` for a reported estimate."
       arm: The name of its arm.
       result: Its outcome, time and subgroup.
+      shownAs: The same without a time that is not stated. Absent in a version saved before 0.9.0.
       numbers: The numbers, before any conversion.
   analysis_interval:
     description: A 95 % interval.
