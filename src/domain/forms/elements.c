@@ -86,6 +86,11 @@ struct evd_text evd_elements_answer_text(const struct evd_elements *elements, co
     return evd_buffer_text(&out);
 }
 
+bool evd_question_is_of_item(const struct evd_question *question, const struct evd_question *item) {
+    return evd_text_starts_with(question->id, item->id) &&
+           (question->id.size_bytes == item->id.size_bytes || question->id.bytes[item->id.size_bytes] == '.');
+}
+
 const struct evd_question *evd_question_within(const struct evd_definition *definition,
                                                const struct evd_question *question) {
     const struct evd_question *frame[EVD_LIMIT_QUESTION_DEPTH];

@@ -39,4 +39,7 @@ struct evd_text evd_elements_answer_text(const struct evd_elements *elements, co
 const struct evd_question *evd_question_within(const struct evd_definition *definition,
                                                const struct evd_question *question);
 
+/** Is it that judgement or its reason? Without a `toolId`, the templates give a reason the item's id and a suffix. */
+bool evd_question_is_of_item(const struct evd_question *question, const struct evd_question *item);
+
 #endif

@@ -1,7 +1,6 @@
 #include "evidenced/synthesis/domain/amendments/question_names.h"
 
 #include "evidenced/domain/identity/glossary.h"
-#include "evidenced/synthesis/domain/wording/codes.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/analysis/form_questions.h"
 #include "synthesis/domain/selection/moderators.h"
@@ -60,8 +59,7 @@ struct evd_text evd_question_name(const struct evd_question_names *names,
                                   const struct evd_analysis_definition *definition, struct evd_text question,
                                   struct evd_arena *arena) {
     if (evd_text_equal(question, evd_year_moderator.id)) return quoted(evd_year_moderator.label, arena);
-    const bool is_total = evd_code_has_prefix(question, EVD_TEXT(EVD_MODERATOR_POINTS)) ||
-                          evd_code_has_prefix(question, EVD_TEXT(EVD_MODERATOR_PERCENT));
+    const bool is_total = evd_moderator_source_of(question) == EVD_MODERATOR_OF_APPRAISAL;
     const struct evd_text *label =
         find(names, is_total ? definition->bias_form : definition->form, question, EVD_TEXT(""));
     return quoted(label != NULL ? *label : question, arena);

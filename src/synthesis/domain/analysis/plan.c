@@ -5,7 +5,6 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/level.h"
 #include "evidenced/synthesis/domain/results/effect_table.h"
-#include "evidenced/synthesis/domain/wording/codes.h"
 
 #include <assert.h>
 
@@ -85,18 +84,17 @@ evd_uuid evd_analysis_main_of(const struct evd_analysis_plan *plan, const struct
     return found;
 }
 
-bool evd_analysis_names_moderator(const struct evd_analysis_definition *definition, struct evd_text prefix) {
-    bool names = evd_code_has_prefix(definition->subgroup_question, prefix);
+bool evd_analysis_names_moderator(const struct evd_analysis_definition *definition, enum evd_moderator_source source) {
+    bool names = evd_moderator_source_of(definition->subgroup_question) == source;
     for (size_t i = 0; i < definition->moderators.count; i++)
-        names |= evd_code_has_prefix(definition->moderators.items[i], prefix);
+        names |= evd_moderator_source_of(definition->moderators.items[i]) == source;
     for (size_t i = 0; i < definition->restrictions.count; i++)
-        names |= evd_code_has_prefix(definition->restrictions.items[i].question, prefix);
+        names |= evd_moderator_source_of(definition->restrictions.items[i].question) == source;
     return names;
 }
 
 bool evd_analysis_uses_appraisal_total(const struct evd_analysis_definition *definition) {
-    return evd_analysis_names_moderator(definition, EVD_TEXT(EVD_MODERATOR_POINTS)) ||
-           evd_analysis_names_moderator(definition, EVD_TEXT(EVD_MODERATOR_PERCENT));
+    return evd_analysis_names_moderator(definition, EVD_MODERATOR_OF_APPRAISAL);
 }
 
 bool evd_analysis_has_ranges(const struct evd_analysis_definition *definition) {
@@ -110,7 +108,7 @@ int evd_analysis_level(const struct evd_analysis_definition *definition) {
         definition->prediction.value != 0 || definition->asymmetry_test.value != 0 || definition->freeman_tukey ||
         definition->neither_better || evd_analysis_has_ranges(definition) ||
         evd_analysis_uses_appraisal_total(definition) ||
-        evd_analysis_names_moderator(definition, EVD_TEXT(EVD_MODERATOR_YEAR)))
+        evd_analysis_names_moderator(definition, EVD_MODERATOR_OF_YEAR))
         return EVD_LEVEL_METHODS;
     if (definition->conversions != NULL || definition->single_mean) return EVD_LEVEL_CONVERSIONS;
     const bool has_meanings = definition->role.value != 0 || definition->small_study_tests ||

@@ -1,7 +1,7 @@
 #include "evidenced/synthesis/domain/counts_themes_outside/changes.h"
 
 #include "evidenced/base/uuid_map.h"
-#include "evidenced/synthesis/domain/wording/codes.h"
+#include "evidenced/synthesis/domain/counts_themes_outside/count_values.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
 
@@ -82,14 +82,18 @@ static void compare_group(const struct evd_synthesis_group *before, const struct
                        state, EVD_TEXT_ARG(evd_buffer_text(&out)));
 }
 
-/* Up to 0.7.0 an outcome's key was its name, which begins with "t". It is now its id, which begins with "i". */
+static int tag_of(const struct evd_synthesis_group *group) {
+    return group->key.size_bytes == 0 ? 0 : group->key.bytes[0];
+}
+
+/* Up to 0.7.0 an outcome's key was its name. It is now its id. */
 static evd_uuid earlier_id(const struct evd_synthesis_summary *before, const struct evd_uuid_map *unmatched,
                            const struct evd_synthesis_group *group) {
-    if (evd_uuid_map_get(unmatched, group_id(group)) != NULL || !evd_code_has_prefix(group->key, EVD_TEXT("i")))
+    if (evd_uuid_map_get(unmatched, group_id(group)) != NULL || tag_of(group) != EVD_COUNT_KEY_OUTCOME)
         return group_id(group);
     for (size_t i = 0; i < before->groups.count; i++) {
         const struct evd_synthesis_group *each = &before->groups.items[i];
-        if (evd_code_has_prefix(each->key, EVD_TEXT("t")) && evd_text_equal_ignoring_case(each->name, group->name))
+        if (tag_of(each) == EVD_COUNT_KEY_TYPED && evd_text_equal_ignoring_case(each->name, group->name))
             return group_id(each);
     }
     return group_id(group);

@@ -71,10 +71,11 @@ static struct evd_count_value value_of_text(struct evd_text text, struct evd_are
     const struct evd_text trimmed = evd_text_trim(text);
     if (trimmed.size_bytes == 0) return evd_count_value_of_gap(EVD_COUNT_NOT_REPORTED);
     const struct evd_text folded = evd_fold(trimmed, EVD_FOLD_CASE, arena);
-    return (struct evd_count_value){.key = evd_text_print(arena, "t" EVD_TEXT_FMT, EVD_TEXT_ARG(folded)),
-                                    .label = label_of(trimmed, arena),
-                                    .order = INFINITY,
-                                    .number = NAN};
+    return (struct evd_count_value){
+        .key = evd_text_print(arena, "%c" EVD_TEXT_FMT, EVD_COUNT_KEY_TYPED, EVD_TEXT_ARG(folded)),
+        .label = label_of(trimmed, arena),
+        .order = INFINITY,
+        .number = NAN};
 }
 
 static struct evd_count_value value_of_choice(struct evd_text id, struct evd_text label, size_t place,
@@ -124,7 +125,7 @@ static struct evd_count_value value_of_name(const struct evd_dataset_answer *ans
     struct evd_count_value value = value_of_text(answer->label, arena);
     char id[EVD_UUID_TEXT_BYTES + 1];
     evd_uuid_format(answer->outcome, id);
-    if (!evd_uuid_is_nil(answer->outcome)) value.key = evd_text_print(arena, "i%s", id);
+    if (!evd_uuid_is_nil(answer->outcome)) value.key = evd_text_print(arena, "%c%s", EVD_COUNT_KEY_OUTCOME, id);
     return value;
 }
 

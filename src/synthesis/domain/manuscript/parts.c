@@ -5,7 +5,6 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/synthesis/domain/wording/codes.h"
 
 #include <assert.h>
 
@@ -98,7 +97,9 @@ static bool has_section(const struct split *split, const struct part *part, size
 static struct evd_manuscript_table *take_table(struct split *split, struct part *part,
                                                const struct evd_manuscript_table *given) {
     struct evd_manuscript_table *table = evd_arena_copy(split->arena, given, sizeof *given);
-    const bool lists_studies = evd_code_has_prefix(given->id, EVD_TEXT("studies-"));
+    char form[EVD_UUID_TEXT_BYTES + 1];
+    evd_uuid_format(given->form, form);
+    const bool lists_studies = evd_text_equal(given->id, evd_text_print(split->arena, "studies-%s", form));
     table->label = evd_text_print(split->arena, "Table %s%zu", part->is_supplement ? "S" : "", ++part->table_count);
     add_target(
         split,

@@ -1,8 +1,8 @@
 #include "evidenced/synthesis/domain/results/characteristics.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/forms/elements.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
-#include "evidenced/synthesis/domain/wording/codes.h"
 #include "synthesis/domain/results/descriptions.h"
 #include "synthesis/domain/results/reported.h"
 
@@ -42,13 +42,8 @@ const struct evd_question *evd_characteristic_arms(const struct evd_result_form 
 
 static bool is_about_tool(const struct evd_bias_tool *tool, const struct evd_question *question) {
     if (question == tool->within) return evd_question_measure(question) == EVD_NONE_OF_measure;
-    /* Without a `toolId`, the templates give a judgement's reason its id and a suffix. */
-    for (size_t i = 0; i < tool->count - tool->has_cut_offs; i++) {
-        const struct evd_text id = tool->columns[i]->id;
-        if (evd_code_has_prefix(question->id, id) &&
-            (question->id.size_bytes == id.size_bytes || question->id.bytes[id.size_bytes] == '.'))
-            return true;
-    }
+    for (size_t i = 0; i < tool->count - tool->has_cut_offs; i++)
+        if (evd_question_is_of_item(question, tool->columns[i])) return true;
     return false;
 }
 

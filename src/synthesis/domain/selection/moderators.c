@@ -41,7 +41,7 @@ struct evd_moderators evd_moderators_of(const struct evd_analysis_definition *de
                                         struct evd_arena *arena) {
     const size_t asked_count = form->moderator_count;
     const bool has_totals = bias_form != NULL && evd_analysis_uses_appraisal_total(definition);
-    if (!has_totals && !evd_analysis_names_moderator(definition, evd_year_moderator.id))
+    if (!has_totals && !evd_analysis_names_moderator(definition, EVD_MODERATOR_OF_YEAR))
         return (struct evd_moderators){.items = form->moderators, .count = asked_count, .asked_count = asked_count};
     size_t total_count = 0;
     const struct evd_moderator_question *totals =

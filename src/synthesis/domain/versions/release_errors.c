@@ -1,8 +1,7 @@
 #include "evidenced/synthesis/domain/versions/release_errors.h"
-#include "evidenced/synthesis/domain/wording/codes.h"
 
 bool evd_version_may_reverse_hazards(const struct evd_version_content *content) {
-    if (content->is_recomputed || !evd_code_has_prefix(content->software_version, EVD_TEXT("0.6."))) return false;
+    if (content->is_recomputed || !evd_text_equal(content->software_version, EVD_TEXT("0.6.0"))) return false;
     for (size_t i = 0; i < content->analyses.count; i++) {
         const struct evd_analysis_result *result = &content->analyses.items[i];
         if (result->rows.count > 0 && result->analysis->definition->measure.value == EVD_EFFECT_HR) return true;

@@ -1,19 +1,25 @@
 #include "evidenced/synthesis/formats/figures/picture.h"
 
 #include "evidenced/base/limits.h"
-#include "evidenced/synthesis/domain/wording/codes.h"
 #include "synthesis/formats/figures/picture_readers.h"
 
 #include <assert.h>
 #include <inttypes.h>
+#include <string.h>
 
-static const struct evd_text png_signature = EVD_TEXT_INIT("\x89PNG\r\n\x1a\n"),
-                             jpeg_signature = EVD_TEXT_INIT("\xff\xd8\xff");
+static const struct format {
+    struct evd_text signature;
+    enum evd_picture_fault (*read)(struct evd_picture *picture, enum evd_picture_extent extent);
+} png = {EVD_TEXT_INIT("\x89PNG\r\n\x1a\n"), evd_png_read}, jpeg = {EVD_TEXT_INIT("\xff\xd8\xff"), evd_jpeg_read};
+
+static bool has_format(struct evd_text bytes, const struct format *format) {
+    const size_t size_bytes = format->signature.size_bytes;
+    return bytes.size_bytes >= size_bytes && memcmp(bytes.bytes, format->signature.bytes, size_bytes) == 0;
+}
 
 static enum evd_picture_fault read_picture(struct evd_picture *picture, enum evd_picture_extent extent) {
-    if (evd_code_has_prefix(picture->bytes, png_signature)) return evd_png_read(picture, extent);
-    if (evd_code_has_prefix(picture->bytes, jpeg_signature)) return evd_jpeg_read(picture, extent);
-    return EVD_PICTURE_OTHER_FORMAT;
+    const struct format *format = has_format(picture->bytes, &png) ? &png : &jpeg;
+    return has_format(picture->bytes, format) ? format->read(picture, extent) : EVD_PICTURE_OTHER_FORMAT;
 }
 
 static bool has_too_many_pixels(const struct evd_picture *picture) {
@@ -22,7 +28,7 @@ static bool has_too_many_pixels(const struct evd_picture *picture) {
 }
 
 struct evd_picture evd_picture_of(struct evd_text bytes) {
-    struct evd_picture picture = {.format = evd_code_has_prefix(bytes, png_signature) ? "png" : "jpeg", .bytes = bytes};
+    struct evd_picture picture = {.format = has_format(bytes, &png) ? "png" : "jpeg", .bytes = bytes};
     picture.fault = read_picture(&picture, EVD_PICTURE_HEADER);
     if (picture.fault == EVD_PICTURE_SOUND && has_too_many_pixels(&picture))
         picture.fault = EVD_PICTURE_TOO_MANY_PIXELS;
@@ -67,7 +73,7 @@ const char *evd_picture_fault_advice(enum evd_picture_fault fault) {
 bool evd_picture_has_bare_marker(const struct evd_picture *picture) {
     enum { MARK = 0xff, TEMPORARY = 0x01, FIRST_RESTART = 0xd0, LAST_RESTART = 0xd7, SCAN = 0xda };
     const uint8_t *bytes = (const uint8_t *)picture->bytes.bytes;
-    if (!evd_code_has_prefix(picture->bytes, jpeg_signature)) return false;
+    if (!has_format(picture->bytes, &jpeg)) return false;
     for (size_t at = 2; at + 4 <= picture->bytes.size_bytes;) {
         const uint8_t marker = bytes[at + 1];
         const size_t length = (size_t)bytes[at + 2] << 8 | bytes[at + 3];

@@ -4,6 +4,7 @@
 
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/outcome.h"
+#include "evidenced/domain/results/moderator_id.h"
 #include "evidenced/records/dictionary.h"
 
 evd_uuid evd_analysis_plan_id(evd_uuid project, int64_t seq);
@@ -21,13 +22,8 @@ enum evd_analysis_role evd_analysis_role_of(const struct evd_analysis_definition
  */
 evd_uuid evd_analysis_main_of(const struct evd_analysis_plan *plan, const struct evd_analysis_definition *definition);
 
-/* The ids of the moderators that no question asks. The id of an appraisal tool follows each of the last two. */
-#define EVD_MODERATOR_YEAR    "$year"
-#define EVD_MODERATOR_POINTS  "$points:"
-#define EVD_MODERATOR_PERCENT "$percent:"
-
-/** Do its subgroups, its regression or its restrictions use a moderator whose id starts so? */
-bool evd_analysis_names_moderator(const struct evd_analysis_definition *definition, struct evd_text prefix);
+/** Do its subgroups, its regression or its restrictions use such a moderator? */
+bool evd_analysis_names_moderator(const struct evd_analysis_definition *definition, enum evd_moderator_source source);
 bool evd_analysis_uses_appraisal_total(const struct evd_analysis_definition *definition);
 
 static inline bool evd_listed_subgroup_has_range(const struct evd_listed_subgroup *subgroup) {

@@ -4,6 +4,9 @@
 
 #include "evidenced/synthesis/domain/results/form_study.h"
 
+/* The first byte of a value's key. Saved versions hold these. */
+enum { EVD_COUNT_KEY_TYPED = 't', EVD_COUNT_KEY_OUTCOME = 'i' };
+
 /* Why a study has no value. */
 enum evd_count_gap {
     EVD_COUNT_ANSWERED,

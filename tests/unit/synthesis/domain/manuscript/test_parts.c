@@ -48,13 +48,13 @@ static struct evd_manuscript *review_of(int study_count) {
     evd_builder_print(builder, "The largest");
     cite_study(3, builder);
     evd_builder_print(builder, " is in ");
-    evd_builder_refer(builder, "studies-1");
+    evd_builder_refer(builder, evd_builder_id(builder, "studies", evd_uuid_nil()));
     evd_builder_print(builder, ". See ");
     evd_builder_refer(builder, "forest");
     evd_builder_print(builder, " and ");
     evd_builder_refer(builder, "excluded");
     evd_builder_begin_supplement(builder);
-    evd_builder_table(builder, "studies-1");
+    evd_builder_table(builder, evd_builder_id(builder, "studies", evd_uuid_nil()));
     for (int i = 1; i <= study_count; i++) {
         evd_builder_row(builder);
         evd_builder_cell(builder);
