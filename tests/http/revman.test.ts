@@ -7,6 +7,8 @@ import { Caller, type Schemas } from './support/caller.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { testData } from './support/data.js';
+import { importFile, revManFile } from './support/revman.js';
+import { body } from './support/screening.js';
 
 const FIXTURES = 'tests/fixtures/revman';
 
@@ -105,6 +107,20 @@ test('a total that does not follow from its rows is named', async () => {
     differing.map(({ name }) => name),
     ['2.2 Time to a cold'],
   );
+});
+
+test('deleting analyses opens no problem about the arms that the import added for a study’s second row', async () => {
+  const subgroup = (name: string) => `<DICH_SUBGROUP><NAME>${name}</NAME>$&</DICH_SUBGROUP>`;
+  const file = revManFile([
+    { drug: 'Aspirin', rows: { Abbott: [10, 20], Baker: [12, 19] } },
+    { drug: 'Aspirin', name: 'Stroke', rows: { Abbott: [5, 9] } },
+  ]).replace(/<DICH_DATA STUDY_ID="Abbott" EVENTS_1="5"[^>]*>/, subgroup('Young') + subgroup('Old'));
+  const { admin, path } = (await importFile(daemon, file)).review;
+  const { items, sorting }: Schemas['AnalysisList'] = await body(admin.get(`${path}/analyses`));
+  assert.ok(sorting.arms.some(({ arm }) => arm === 'Placebo #2'));
+  for (const { id, version } of items)
+    await body(admin.post(`${path}/analyses/${id}/delete`, { baseVersion: version }));
+  assert.deepEqual((await body(admin.get(`${path}/checks`))).findings, []);
 });
 
 for (const [name, totalsOf, overallCount, count, doubtCount] of [

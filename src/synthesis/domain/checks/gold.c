@@ -170,6 +170,12 @@ static void note_linked_gold(const struct evd_form_checks *results, const struct
     note(results, study, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LINKED_GOLD, .detail = detail});
 }
 
+/* Its file said what is compared. The import adds arms such as "Placebo #2" for a study's further rows in one analysis,
+ * so they must not become problems when that analysis or another is deleted. */
+static bool came_with_analyses(const struct evd_result_study *study) {
+    return study->study != NULL && study->study->origin != NULL && study->study->origin->has_analyses;
+}
+
 static void note_omission(const struct evd_form_checks *results, const struct evd_result_study *study,
                           const struct evd_omission *omission) {
     enum evd_omission_reason reason = omission->reason;
@@ -198,7 +204,7 @@ static void note_omission(const struct evd_form_checks *results, const struct ev
         return;
     }
     /* An analysis says what is compared, and has its own finding for what it lacks. */
-    if (is_unclear && is_analysed(results, &omission->subject)) return;
+    if (is_unclear && (came_with_analyses(study) || is_analysed(results, &omission->subject))) return;
     note_result(results, study, lacks_gold ? EVD_CHECKLIST_NO_GOLD : EVD_CHECKLIST_LEFT_OUT, &omission->subject,
                 evd_omission_code(reason), evd_omission_sentence(reason));
 }
@@ -333,15 +339,18 @@ const struct evd_checked_study *evd_checked_study_of(const struct evd_form_check
     struct evd_checks own = {
         .checklist = results->checks->checklist, .arena = arena, .scratch = results->checks->scratch};
     const struct evd_form_checks alone = {.checks = &own, .form = results->form, .analysed = results->analysed};
-    *checked = (struct evd_checked_study){
-        .id = study->labelled->id,
-        .cases.arena = arena,
-        .effects = EVD_NEW_ARRAY(arena, struct checked_effect, study->effects.effect_count),
-        .effect_count = study->effects.effect_count,
-        .is_grouped = study->study == NULL || study->study->origin == NULL || !study->study->origin->has_analyses,
-        .registrations = evd_answered_registrations(&study->elements, arena)};
-    for (size_t i = 0; i < checked->effect_count; i++)
+    *checked =
+        (struct evd_checked_study){.id = study->labelled->id,
+                                   .cases.arena = arena,
+                                   .effects = EVD_NEW_ARRAY(arena, struct checked_effect, study->effects.effect_count),
+                                   .effect_count = study->effects.effect_count,
+                                   .is_grouped = !came_with_analyses(study),
+                                   .registrations = evd_answered_registrations(&study->elements, arena)};
+    for (size_t i = 0; i < checked->effect_count; i++) {
         checked->effects[i] = checked_effect_of(&study->elements, &study->effects.effects[i], arena, own.scratch);
+        struct evd_compared_effect *compared = &checked->effects[i].compared;
+        if (came_with_analyses(study)) compared->treatment = compared->comparator = EVD_TEXT("");
+    }
     struct evd_uuid_map seen;
     evd_uuid_map_init(&seen, own.scratch, 1);
     evd_buffer_init(&checked->quoted_files, arena, 0);
