@@ -60796,11 +60796,16 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: What is particular to this finding.
-        explanation:
+        subject:
           type: string
           maxLength: 2000
           x-max-bytes: 2000
-          description: The detail without the name of its analysis or synthesis.
+          description: The name of the analysis, the synthesis or the row of a summary of findings that it is about.
+        fact:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: What was found, for a list that shows the subject and the kind beside it. Where it is absent, use `detail`.
         outcome:
           type: string
           maxLength: 2000

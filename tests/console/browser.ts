@@ -6,6 +6,7 @@ import { delimiter, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import axe from 'axe-core';
 import { chromium, firefox, type Browser, type Locator, type Page } from 'playwright-core';
+import { scrambleSentences } from './nonsense.js';
 
 const DESKTOP = { width: 1280, height: 760 },
   PHONE = { width: 375, height: 720 };
@@ -48,37 +49,11 @@ function delayRequests(mostMs: number): void {
       .finally(pause);
 }
 
-/** Runs in the page. Each sentence of a finding or a problem document becomes "Brillig" and a number of its own. */
-function garbleSentences(): void {
-  const send = window.fetch,
-    members = ['title', 'effect', 'detail', 'explanation', 'advice', 'message'],
-    seen: unknown[] = [];
-  function garble(holder: Record<string, unknown>) {
-    for (const member of members.filter((each) => typeof holder[each] === 'string')) {
-      if (!seen.includes(holder[member])) seen.push(holder[member]);
-      holder[member] = `Brillig ${seen.indexOf(holder[member])}`;
-    }
-  }
-  window.fetch = async (...request) => {
-    const response = await send(...request),
-      type = response.headers.get('content-type') ?? '';
-    const text = /^application\/(problem\+)?json/.test(type) ? await response.clone().text() : '';
-    const isProblem = type.includes('problem');
-    if (!text || !(isProblem || text.includes('"findings"'))) return response;
-    // A download ends with a mark that states its size. That is dropped, with the headers that announce it.
-    const json = JSON.parse(text.slice(0, text.lastIndexOf('}') + 1), (member, value) => {
-      if (member === (isProblem ? 'errors' : 'findings') && Array.isArray(value)) value.forEach(garble);
-      return value;
-    });
-    if (isProblem) garble(json);
-    const garbled = new Response(JSON.stringify(json), response);
-    for (const name of ['content-length', 'preference-applied']) garbled.headers.delete(name);
-    return garbled;
-  };
-}
-
-/** A tab in a browser profile of its own. With `nonsense`, the server's findings and refusals lose their wording. */
-export async function newProfile(browser: Browser, { nonsense = false } = {}): Promise<Page> {
+/** A tab in a browser profile of its own. With `nonsense`, the console cannot read the server's findings and refusals. */
+export async function newProfile(
+  browser: Browser,
+  { nonsense = !!process.env['CONSOLE_NONSENSE'] } = {},
+): Promise<Page> {
   const context = await browser.newContext({ viewport: DESKTOP });
   context.setDefaultTimeout(Number(process.env['CONSOLE_TIMEOUT_MS'] ?? 60_000));
   context.on('weberror', (failure) => faults.push(String(failure.error().stack)));
@@ -89,7 +64,7 @@ export async function newProfile(browser: Browser, { nonsense = false } = {}): P
   context.on('dialog', (dialog) => dialog.accept());
   const latencyMs = Number(process.env['CONSOLE_LATENCY_MS']);
   if (latencyMs) await context.addInitScript(delayRequests, latencyMs);
-  if (nonsense) await context.addInitScript(garbleSentences);
+  if (nonsense) await context.addInitScript(scrambleSentences);
   return context.newPage();
 }
 
@@ -221,6 +196,8 @@ export const funnelStep = (page: Page, name: string) =>
 export const sees = (scope: Scope, text: string | RegExp) => scope.getByText(text).first().waitFor();
 export const card = (page: Page, name: string) =>
   page.locator('section', { has: page.getByRole('heading', { name, exact: true }) });
+/** A row of the Checks page, by its label or its fact. */
+export const problem = (page: Page, text: string | RegExp) => page.locator('.problem', { hasText: text });
 export const question = (page: Page, name: string) => page.getByRole('group', { name, exact: true });
 export const textbox = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true });
 export const attach = (page: Page, name: string, text: string) =>

@@ -113,7 +113,9 @@ async function extract(page: Page) {
 async function correct(page: Page) {
   await follow(page, 'See the checks');
   await sees(page, '1 problem to fix');
-  await click(page, 'Open the comparison');
+  await sees(page, 'An SD may be a standard error');
+  await audit(page, 'example-checks');
+  await click(page, 'Correct the number');
   await sees(page, 'Correct the final answers');
   await sees(page, 'The quote says standard error');
   await audit(page, 'example-correction');

@@ -7,7 +7,7 @@ import { approve } from '../http/support/gold.js';
 import { DICHOTOMOUS } from '../http/support/released-templates.js';
 import { complete, type Tree } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
-import { audit, download, faults, launch, MARKUP, newProfile, sees, skip } from './browser.js';
+import { audit, click, download, faults, launch, MARKUP, newProfile, sees, skip } from './browser.js';
 import { unfoldExports } from './exports.js';
 
 test('every template can be published, and a form of two of them shows its results', { skip }, async (t) => {
@@ -61,9 +61,10 @@ test('every template can be published, and a form of two of them shows its resul
   await audit(page, 'results');
   await page.getByRole('link', { name: 'See the checks' }).click();
   await sees(
-    page.getByRole('listitem').filter({ hasText: 'Baker 2020' }),
+    page.locator('.subject', { hasText: 'Baker 2020' }),
     `${MARKUP}, "new", Death: There are more events than participants.`,
   );
-  await sees(page.getByRole('listitem').filter({ hasText: 'Chen 2020' }), 'The study has no final answers yet.');
+  await click(page, 'More for the checks › List the unfinished work');
+  await sees(page.locator('.subject', { hasText: 'Chen 2020' }), 'The study has no final answers yet.');
   assert.deepEqual(faults, []);
 });

@@ -235,8 +235,8 @@ async function updateForms(page: Page) {
 
 async function reconcile(page: Page) {
   await visit(page, 'Checks');
-  await sees(page, 'Included studies without usable final answers');
-  await click(page, 'Compare and finalise them');
+  await sees(page, 'Unfinished work is not counted here');
+  await click(page, 'More for the checks › List the unfinished work › Compare and finalise');
   await click(page, 'Finalise all that agree');
   await sees(page, 'Finalised 1 study; 1 with differences');
   await row(page, included[1]).waitFor({ state: 'detached' });
@@ -390,8 +390,7 @@ story('one person does the same alone', async (t) => {
   await extract(ada, 1);
   await changeForm(ada);
   await updateForms(ada);
-  await visit(ada, 'Checks');
-  await click(ada, 'Compare and finalise them');
+  await visit(ada, 'Comparisons');
   await click(ada, 'Finalise all');
   await sees(ada, 'Finalised 2 studies');
   await checkPrisma(ada);

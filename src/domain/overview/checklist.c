@@ -65,8 +65,8 @@ static struct evd_text kept(struct evd_text text, struct evd_arena *arena) {
                                 : evd_text_copy(arena, evd_text_cut(text, EVD_FINDING_DETAIL_BYTES));
 }
 
-static struct evd_checklist_finding *
-finding_of(struct evd_checklist *checklist, const struct evd_checklist_case *observed, struct evd_text explanation) {
+static struct evd_checklist_finding *finding_of(struct evd_checklist *checklist,
+                                                const struct evd_checklist_case *observed) {
     struct evd_arena *arena = checklist->by_key.arena;
     struct evd_checklist_finding **findings = checklist->findings[observed->kind];
     size_t *count = &checklist->counts[observed->kind];
@@ -87,7 +87,8 @@ finding_of(struct evd_checklist *checklist, const struct evd_checklist_case *obs
     finding->waits_for = observed->waits_for;
     finding->cause = observed->cause;
     finding->detail = kept(observed->detail, arena);
-    finding->explanation = kept(explanation, arena);
+    finding->heading = kept(observed->heading, arena);
+    finding->fact = kept(observed->fact, arena);
     finding->outcome = kept(observed->outcome, arena);
     evd_uuid_map_put(&checklist->by_key, group, finding);
     return finding;
@@ -110,6 +111,7 @@ static void record(struct evd_recorded_cases *cases, struct evd_checklist_case o
     copy->observed = observed;
     copy->observed.heading = kept(observed.heading, cases->arena);
     copy->observed.detail = kept(observed.detail, cases->arena);
+    copy->observed.fact = kept(observed.fact, cases->arena);
     copy->observed.outcome = kept(observed.outcome, cases->arena);
     copy->observed.old_detail = kept(observed.old_detail, cases->arena);
     *(cases->last == NULL ? &cases->first : &cases->last->next) = copy;
@@ -123,7 +125,6 @@ void evd_checklist_add_recorded(struct evd_checklist *checklist, const struct ev
 
 void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_case observed) {
     char whole[2 * EVD_FINDING_DETAIL_BYTES + sizeof ": "];
-    struct evd_text explanation = {0};
     assert(observed.kind < EVD_CHECKLIST_KINDS);
     if (checklist->recording != NULL) {
         record(checklist->recording, observed);
@@ -132,14 +133,15 @@ void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_cas
     if (observed.heading.size_bytes > 0) {
         assert(observed.detail.size_bytes > 0);
         const struct evd_text heading = evd_text_cut(observed.heading, EVD_FINDING_DETAIL_BYTES);
-        explanation = evd_text_cut(observed.detail, EVD_FINDING_DETAIL_BYTES);
+        const struct evd_text explanation = evd_text_cut(observed.detail, EVD_FINDING_DETAIL_BYTES);
+        if (observed.fact.size_bytes == 0) observed.fact = explanation;
         memcpy(whole, heading.bytes, heading.size_bytes);
         whole[heading.size_bytes] = ':';
         whole[heading.size_bytes + 1] = ' ';
         memcpy(whole + heading.size_bytes + 2, explanation.bytes, explanation.size_bytes);
         observed.detail = (struct evd_text){whole, heading.size_bytes + 2 + explanation.size_bytes};
     }
-    struct evd_checklist_finding *finding = finding_of(checklist, &observed, explanation);
+    struct evd_checklist_finding *finding = finding_of(checklist, &observed);
     add_case(&finding->ids, &observed);
     if (evd_uuid_is_nil(observed.study) || evd_uuid_equal(observed.study, finding->last_study)) return;
     finding->last_study = observed.study;

@@ -161,7 +161,7 @@ story('a finding leads to the study in its analysis', async () => {
   await add({ Abbott: {}, Baker: {}, Chen: { time: '1 year' } });
   await firstPlot(page);
   await visit(page, 'Checks');
-  await click(page, 'Open the analysis');
+  await click(page, 'Choose the times');
   await sees(page.locator('.analysis-study:focus'), 'Also pool “1 year”');
 });
 

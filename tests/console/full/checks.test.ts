@@ -9,7 +9,20 @@ import { approve } from '../../http/support/gold.js';
 import { cells, flatten, questions } from '../../http/support/results.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
-import { audit, card, click, faults, launch, MARKUP, newProfile, sees, skip, visit } from '../browser.js';
+import {
+  audit,
+  card,
+  click,
+  clickMore,
+  faults,
+  launch,
+  MARKUP,
+  newProfile,
+  problem,
+  sees,
+  skip,
+  visit,
+} from '../browser.js';
 
 async function extracted(daemon: Daemon): Promise<Review> {
   const review = await Review.create(daemon),
@@ -60,15 +73,16 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/prisma?token=${review.admin.token}`);
   await sees(page, '2 problems to fix');
   await click(page, 'See the checks');
-  await click(page, 'List the studies');
+  await click(page, 'More for the checks › List the unfinished work › List the studies');
   await page.getByRole('link', { name: /trial 3/ }).waitFor();
   await page.goBack();
-  await click(page, 'Open the comparison');
+  await click(page, 'Correct the number');
   await sees(page, 'No differences left');
   await page.goBack();
-  await click(card(page, 'Included studies that are retracted'), 'Dismiss…');
+  await clickMore(problem(page, 'The paper is retracted'), 'Dismiss…');
   await page.getByLabel('Reason').fill(`For a sensitivity analysis ${MARKUP}`);
   await click(page, 'Dismiss it');
+  await page.getByText('1 dismissed').click();
   await sees(card(page, 'Dismissed'), 'Baker 2020');
   await audit(page, 'checks');
 
@@ -99,6 +113,7 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   await sees(page, 'answers of that day');
   assert.match(strFromU8((await paper())['README.txt']!), /as of 2020-01-01(?!.*effects\.xlsx)/s);
   await visit(page, 'Checks');
+  await page.getByText('1 dismissed').click();
   await click(page, 'Reopen');
   await sees(page, '2 problems to fix');
   assert.deepEqual(faults, []);

@@ -28,7 +28,7 @@ function savedByLibreOffice(file: Buffer): Buffer {
 
 async function correctStudy(page: Page) {
   await visit(page, 'Checks');
-  await click(page, 'Open the comparison');
+  await click(page, 'Correct the number');
   await question(page, 'Asthma control, 6 months, Usual care: SD').getByRole('textbox').fill('0.97');
   await click(page, 'Finalise');
   await giveReason(page, 'We entered the SE.');

@@ -18,9 +18,10 @@ story(
     await review.addStudies([{ title: 'Naps' }, { title: 'Shifts' }]);
     await body(ben.post(`${review.session()}/complete`, review.body({ size: 40 })));
     const page = await open(admin, `/projects/${review.project}/checks`);
+    await click(page, 'More for the checks › List the unfinished work');
     await sees(page, 'The study has no final answers yet.');
     await audit(page, 'leading-checks');
-    await click(page, 'Compare and finalise them');
+    await click(page, 'Compare and finalise');
     await click(page, 'Assign');
     await click(page, 'Assign it');
     await sees(page, 'Assigned to');

@@ -40,6 +40,7 @@ struct evd_checklist_case {
     evd_uuid facts;          /* a digest of whatever else it rests on */
     struct evd_text heading; /* such as an analysis's name; the finding's detail is "HEADING: DETAIL" */
     struct evd_text detail;
+    struct evd_text fact;    /* the detail without heading and advice, where that is shorter or clearer */
     struct evd_text outcome; /* the label of the one that it is about */
     evd_uuid waits_for;      /* the only member who can settle it */
     /* For old_finding_ids.h. The first two replace the finding's detail and the facts there. */
@@ -56,7 +57,7 @@ struct evd_checklist_finding {
     struct evd_finding_ids ids;
     evd_uuid stage, form, analysis, waits_for;
     const char *cause;
-    struct evd_text detail, explanation, outcome; /* the second: the detail without its heading, if it has one */
+    struct evd_text detail, heading, fact, outcome;
     int64_t study_count;
     struct evd_uuids studies; /* the first EVD_MOST_NAMED_STUDIES */
     evd_uuid last_study;

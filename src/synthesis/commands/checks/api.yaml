@@ -55,7 +55,8 @@ types:
       title: The kind in words.
       effect: What findings of this kind do to the results.
       detail: What is particular to this finding.
-      explanation: The detail without the name of its analysis or synthesis.
+      subject: The name of the analysis, the synthesis or the row of a summary of findings that it is about.
+      fact: What was found, for a list that shows the subject and the kind beside it. Where it is absent, use `detail`.
       outcome: The label of the outcome, or other table, whose answers it concerns.
       stageId: The stage in which it is settled.
       formId: The form that it concerns.

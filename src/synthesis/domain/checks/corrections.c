@@ -11,6 +11,7 @@ struct correction {
     evd_uuid author;     /* nil: unknown */
     bool is_for_anybody; /* its author cannot settle it any more */
     const char *role, *action;
+    bool is_in_form; /* or else in the comparison */
     evd_uuid record;
     int64_t version;
 };
@@ -22,6 +23,7 @@ static void note(struct evd_checks *checks, const struct evd_gold_snapshot *gold
         author = evd_text_from(correction.role);
     struct evd_checklist_case observed = {
         .kind = EVD_CHECKLIST_UNFINISHED_CORRECTION,
+        .cause = correction.is_in_form ? "inForm" : "inComparison",
         .form = gold->form,
         .study = gold->study,
         .detail = evd_text_print(checks->scratch, EVD_TEXT_FMT " %s.", EVD_TEXT_ARG(author), correction.action),
@@ -52,6 +54,7 @@ void evd_check_completed_form(struct evd_checks *checks, const struct evd_gold_s
              (struct correction){
                  .author = form->reviewer,
                  .role = "A reviewer",
+                 .is_in_form = true,
                  .is_for_anybody = form->is_former,
                  .action = form->is_former ? left : "changed a completed form, and has not chosen Complete or Discard",
                  .record = form->draft->base.id,
@@ -65,6 +68,7 @@ void evd_check_completed_form(struct evd_checks *checks, const struct evd_gold_s
          (struct correction){
              .author = form->reviewer,
              .role = "A reviewer",
+             .is_in_form = true,
              .is_for_anybody = form->is_former,
              .action =
                  form->is_former

@@ -1,12 +1,12 @@
 #include "evidenced/synthesis/domain/checks/ratings.h"
 
 #include "evidenced/domain/overview/old_finding_ids.h"
+#include "evidenced/synthesis/domain/analysis/plan.h"
 
-static struct evd_text detail_of(const struct evd_grade_row_view *row, struct evd_text title, struct evd_text cause,
-                                 struct evd_arena *arena) {
+static struct evd_text heading_of(const struct evd_grade_row_view *row, struct evd_text title,
+                                  struct evd_arena *arena) {
     title = evd_text_cut(title, EVD_LIMIT_NAME_BYTES);
-    return evd_text_print(arena, EVD_TEXT_FMT " (" EVD_TEXT_FMT "): " EVD_TEXT_FMT, EVD_TEXT_ARG(row->outcome),
-                          EVD_TEXT_ARG(title), EVD_TEXT_ARG(cause));
+    return evd_text_print(arena, EVD_TEXT_FMT " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(row->outcome), EVD_TEXT_ARG(title));
 }
 
 static void check_row(struct evd_checks *checks, const struct evd_grade_table_view *table,
@@ -19,8 +19,9 @@ static void check_row(struct evd_checks *checks, const struct evd_grade_table_vi
     struct evd_checklist_case observed = {.kind = is_outdated   ? EVD_CHECKLIST_OUTDATED_RATING
                                                   : has_problem ? EVD_CHECKLIST_ROW_WITHOUT_RESULT
                                                                 : EVD_CHECKLIST_CONTRADICTED_RATING,
-                                          .old_detail = detail_of(row, old_title, cause, checks->scratch),
-                                          .detail = detail_of(row, table->title, cause, checks->scratch)};
+                                          .heading = heading_of(row, table->title, checks->scratch),
+                                          .detail = cause};
+    observed.old_detail = evd_names_join(heading_of(row, old_title, checks->scratch), ": ", cause, checks->scratch);
     evd_checklist_add_fact(&observed.facts, evd_uuid_part(&table->id));
     evd_checklist_add_fact(&observed.facts, row->id);
     if (row->result != NULL) evd_checklist_add_fact(&observed.facts, evd_uuid_part(&row->result->id));

@@ -26,6 +26,8 @@ static void add(struct evd_checks *checks, evd_uuid study, struct evd_text numbe
                                               .study = registration->first_study,
                                               .subjects = key,
                                               .detail = number};
+        observed.fact = evd_text_print(checks->scratch, "The reports name the registration " EVD_TEXT_FMT ".",
+                                       EVD_TEXT_ARG(number));
         if (!registration->is_shared) evd_checklist_add(checks->checklist, observed);
         registration->is_shared = true;
         observed.study = study;

@@ -177,14 +177,16 @@ static void add_proportion(const struct addition *to, const struct evd_effect *e
     if (hint == EVD_NO_HINT) return;
     const struct evd_text subject = subject_of(&effect->treatment->subject, to->origin != NULL, scratch),
                           results = results_of(effect, false, scratch);
-    const struct evd_text detail = evd_text_print(scratch, EVD_TEXT_FMT ":" EVD_TEXT_FMT ". %s", EVD_TEXT_ARG(subject),
-                                                  EVD_TEXT_ARG(results), evd_hint_sentence(hint));
+    const struct evd_text fact = evd_text_print(scratch, EVD_TEXT_FMT ":" EVD_TEXT_FMT ".", EVD_TEXT_ARG(subject),
+                                                EVD_TEXT_ARG(results)),
+                          detail = evd_text_print(scratch, "%s %s", fact.bytes, evd_hint_sentence(hint));
     evd_checklist_add(to->checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LIKELY_SLIP,
                                                                          .form = to->form,
                                                                          .study = to->study->labelled->id,
                                                                          .cause = evd_hint_code(hint),
                                                                          .subjects = key_of(to->study, effect, scratch),
                                                                          .outcome = effect->treatment->subject.outcome,
+                                                                         .fact = fact,
                                                                          .detail = detail});
 }
 
@@ -315,8 +317,8 @@ static size_t mark_repeats(struct evd_slip_row **rows, size_t count) {
     return repeats;
 }
 
-static struct evd_text detail_of(const struct evd_slip_row *row, struct evd_text results, struct evd_text ending,
-                                 struct evd_arena *arena) {
+static struct evd_text fact_of(const struct evd_slip_row *row, struct evd_text results, struct evd_text ending,
+                               struct evd_arena *arena) {
     return evd_text_print(arena, EVD_TEXT_FMT ":" EVD_TEXT_FMT EVD_TEXT_FMT, EVD_TEXT_ARG(row->subject),
                           EVD_TEXT_ARG(results), EVD_TEXT_ARG(ending));
 }
@@ -351,19 +353,21 @@ void evd_slip_checks_finish(const struct evd_slip_checks *slips, struct evd_chec
             repeats == 0 ? ""
                          : evd_text_print(checks->scratch, " (entered %zu times in this study)", repeats + 1).bytes;
         const struct evd_text ending =
-            evd_text_print(checks->scratch, "%s%s%s. %s", copies, twin == NULL ? "" : ". The same numbers are in ",
-                           twin == NULL ? "" : rows[twin->study]->label.bytes, evd_hint_sentence(numbers[i]->hint));
+            evd_text_print(checks->scratch, "%s%s%s.", copies, twin == NULL ? "" : ". The same numbers are in ",
+                           twin == NULL ? "" : rows[twin->study]->label.bytes);
+        const struct evd_text entered = fact_of(rows[i], rows[i]->results, ending, checks->scratch),
+                              advice = evd_text_from(evd_hint_sentence(numbers[i]->hint));
         struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_LIKELY_SLIP,
                                               .form = form,
                                               .study = rows[i]->study,
                                               .cause = evd_hint_code(numbers[i]->hint),
                                               .subjects = rows[i]->key,
                                               .outcome = rows[i]->outcome,
-                                              .old_detail =
-                                                  detail_of(rows[i], rows[i]->results, ending, checks->scratch)};
-        observed.detail = rows[i]->rounded.size_bytes == 0
-                              ? observed.old_detail
-                              : detail_of(rows[i], rows[i]->rounded, ending, checks->scratch);
+                                              .fact = entered,
+                                              .old_detail = evd_names_join(entered, " ", advice, checks->scratch)};
+        if (rows[i]->rounded.size_bytes > 0)
+            observed.fact = fact_of(rows[i], rows[i]->rounded, ending, checks->scratch);
+        observed.detail = evd_names_join(observed.fact, " ", advice, checks->scratch);
         if (twin != NULL) evd_checklist_add_id(&observed.subjects, rows[twin->study]->study);
         evd_checklist_add(checks->checklist, observed);
     }

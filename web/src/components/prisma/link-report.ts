@@ -1,8 +1,8 @@
-import type { Schemas } from '@evidenced/client';
 import { problemOf, type ProjectApi } from '../../api/project-api';
 import { isUpgradePending, RELEASE_LEVEL } from '../../api/upgrade';
 import { askToConfirm } from '../../ui/dialog';
 
+type Report = { id: string; mainReportId?: string | null };
 export type Link = { study: string; mainReportId: string };
 
 /** The last release refuses a request with `keepFinalAnswers`. */
@@ -34,7 +34,7 @@ export async function linkReport(api: ProjectApi, link: Link): Promise<Link | un
 }
 
 /** Links every report to `main`, unless the user declines a question on the way. */
-export async function linkAll(api: ProjectApi, reports: Schemas['StudyReport'][], main: Schemas['StudyReport']) {
+export async function linkAll(api: ProjectApi, reports: Report[], main: Report) {
   // The chosen report leads its own group first, so that the other groups can join it.
   const groups = new Set([main, ...reports].map((report) => report.mainReportId ?? report.id));
   groups.delete(main.id);

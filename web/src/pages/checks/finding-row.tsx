@@ -1,71 +1,36 @@
-import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
-import { ReasonDialog } from '../../ui/reason-dialog';
-import { Button } from '../../ui/controls';
-import { dateTime } from '../../rules/format';
 import { nameOf, useMembers } from '../../components/members/members';
+import { labelOf } from '../../rules/finding-kinds';
+import { factOf, type FoldedFinding, type Subject } from '../../rules/findings';
+import { dateTime } from '../../rules/format';
+import { FindingMenu } from './finding-menu';
 import { FindingStudies } from './finding-studies';
-import { isAcceptable, remedyOf, type Finding, type FoldedFinding } from '../../rules/findings';
+import { FixButton } from './fix-button';
 
-/** The usual reasons to accept a finding, which take one click. */
-const CONFIRMATIONS: Partial<Record<Finding['kind'], { label: string; reason: string }>> = {
-  goldDiffers: { label: 'The final answer is right', reason: 'The final answer is a correction.' },
-  notInQuote: { label: 'I checked the number', reason: 'The number was checked against the paper.' },
-};
+type Props = { finding: FoldedFinding; subject: Subject; isNext: boolean };
 
-export function FindingRow({ finding }: { finding: FoldedFinding }) {
-  const { api, link, stages, hasRole, archived } = useProject();
+export function FindingRow({ finding, subject, isNext }: Props) {
+  const { stages } = useProject();
   const members = useMembers();
-  const [isAsking, setAsking] = useState(false);
-  const { id: findingId, key, accepted, analysisCount } = finding;
-  const stage = stages.find(({ id, formId }) => (finding.formId ? formId === finding.formId : id === finding.stageId));
-  const remedy = accepted ? undefined : remedyOf(finding, stage?.id);
-  const mayDecide = hasRole('admin') && !archived && isAcceptable(finding) && !analysisCount;
-  const confirmation = CONFIRMATIONS[finding.kind];
+  const { accepted, analysisCount, formId, stageId } = finding;
+  const stage = stages.find((each) => (formId ? each.formId === formId : each.id === stageId));
+  const isOneOfSeveral = stages.some((each) => (formId ? each.formId && each.formId !== formId : each !== stage));
+  const label = labelOf(finding);
   return (
-    <li class="row">
-      <div class="grow">
-        {accepted && <strong>{finding.title}</strong>}
-        <FindingStudies finding={finding} />
-        <p>{finding.detail}</p>
-        {analysisCount && <p class="muted">This holds in {analysisCount} analyses. Grouping once fixes all of them.</p>}
-        {stage && <small>{stage.name}</small>}
+    <li class="problem">
+      <div>
+        <b>{label}</b> {stage && isOneOfSeveral && !finding.analysisId && <small>{stage.name}</small>}
+        {analysisCount && <small>in {analysisCount} analyses</small>}
+        <p>{factOf(finding)}</p>
+        {!subject.namesStudies && <FindingStudies finding={finding} />}
         {accepted && (
-          <p>
-            “{accepted.reason}”{' '}
-            <small>
-              {nameOf(accepted.actorId, members)}, {dateTime(accepted.at)}
-            </small>
+          <p class="dismissal">
+            “{accepted.reason}” {nameOf(accepted.actorId, members)}, {dateTime(accepted.at)}
           </p>
         )}
       </div>
-      {remedy && (!remedy.needsAdmin || hasRole('admin')) && (
-        <a class="button" href={link(...remedy.path)}>
-          {remedy.label}
-        </a>
-      )}
-      {mayDecide && !accepted && confirmation && (
-        <Button onClick={() => api.post('/checks/accept', {}, { findingId, key, reason: confirmation.reason })}>
-          {confirmation.label}
-        </Button>
-      )}
-      {mayDecide && (
-        <Button
-          kind="quiet"
-          onClick={() => (accepted ? api.post('/checks/reopen', {}, { findingId }) : setAsking(true))}
-        >
-          {accepted ? 'Reopen' : 'Dismiss…'}
-        </Button>
-      )}
-      {isAsking && (
-        <ReasonDialog
-          title="Dismiss this problem"
-          about="Dismissing changes no result. The problem opens again if its facts change."
-          submit="Dismiss it"
-          onSubmit={(reason) => api.post('/checks/accept', {}, { findingId, key, reason })}
-          onClose={() => setAsking(false)}
-        />
-      )}
+      <FixButton finding={finding} stage={stage?.id} isNext={isNext} />
+      <FindingMenu finding={finding} of={`${subject.name}: ${label}`} />
     </li>
   );
 }

@@ -1,22 +1,30 @@
 import { useProject } from '../../api/context';
+import type { Finding } from '../../rules/finding-kinds';
 import { count } from '../../rules/format';
-import type { Finding } from '../../rules/findings';
 
-const UNFOLDED = 3;
+const UNFOLDED = 5;
 
 export function FindingStudies({ finding: { studies, studyCount } }: { finding: Finding }) {
   const { link } = useProject();
-  const lines = studies.map(({ id, label, title }) => (
-    <p key={id}>
-      <a href={link('studies', id)}>{label}</a> {title !== label && <span class="muted">{title}</span>}
+  if (studyCount === 0) return null;
+  const line = (
+    <p>
+      {studies.map(({ id, label, title }, at) => (
+        <span key={id}>
+          {at > 0 && ', '}
+          <a href={link('studies', id)} title={title}>
+            {label}
+          </a>
+        </span>
+      ))}
+      {studyCount > studies.length && ` and ${(studyCount - studies.length).toLocaleString('en')} more`}
     </p>
-  ));
-  if (studyCount <= UNFOLDED) return <>{lines}</>;
+  );
+  if (studyCount <= UNFOLDED) return line;
   return (
     <details>
       <summary>{count(studyCount, 'study', 'studies')}</summary>
-      {lines}
-      {studyCount > studies.length && <small>These are the first {studies.length}.</small>}
+      {line}
     </details>
   );
 }

@@ -1,0 +1,42 @@
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { isAcceptable, type FoldedFinding } from '../../rules/findings';
+import { Button } from '../../ui/controls';
+import { MoreMenu } from '../../ui/more-menu';
+import { ReasonDialog } from '../../ui/reason-dialog';
+
+/** The usual reasons to dismiss a finding, which need no typing. */
+const CONFIRMATIONS: Record<string, { label: string; reason: string }> = {
+  goldDiffers: { label: 'The final answer is right', reason: 'The final answer is a correction.' },
+  notInQuote: { label: 'I checked the number', reason: 'The number was checked against the paper.' },
+  likelySlip: { label: 'I checked the numbers', reason: 'The numbers were checked against the paper.' },
+};
+
+/** The ways to dismiss an open finding. */
+export function FindingMenu({ finding, of }: { finding: FoldedFinding; of: string }) {
+  const { api, hasRole, archived } = useProject();
+  const [isAsking, setAsking] = useState(false);
+  if (!hasRole('admin') || archived || finding.accepted || finding.analysisCount || !isAcceptable(finding)) return null;
+  const dismiss = (reason: string) =>
+    api.post('/checks/accept', {}, { findingId: finding.id, key: finding.key, reason });
+  const confirmation = finding.studyCount === 1 && CONFIRMATIONS[finding.kind];
+  return (
+    <>
+      <MoreMenu of={of}>
+        {confirmation && <Button onClick={() => dismiss(confirmation.reason)}>{confirmation.label}</Button>}
+        <Button onClick={() => setAsking(true)}>Dismiss…</Button>
+      </MoreMenu>
+      {isAsking && (
+        <ReasonDialog
+          title="Dismiss this problem"
+          about="Dismissing changes no result. The problem opens again if its facts change."
+          submit="Dismiss it"
+          onSubmit={dismiss}
+          onClose={() => setAsking(false)}
+        >
+          <p class="muted">{finding.effect}</p>
+        </ReasonDialog>
+      )}
+    </>
+  );
+}
