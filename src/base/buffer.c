@@ -11,6 +11,17 @@ void evd_buffer_init(struct evd_buffer *buffer, struct evd_arena *arena, size_t 
     buffer->bytes = evd_arena_alloc(arena, buffer->capacity_bytes);
 }
 
+struct evd_buffer evd_buffer_of(struct evd_arena *arena, size_t expected_bytes) {
+    struct evd_buffer buffer;
+    evd_buffer_init(&buffer, arena, expected_bytes);
+    return buffer;
+}
+
+void evd_buffer_add_item(struct evd_buffer *buffer, const char *separator, struct evd_text text) {
+    if (buffer->size_bytes > 0) evd_buffer_add(buffer, separator, strlen(separator));
+    evd_buffer_add_text(buffer, text);
+}
+
 void evd_buffer_grow(struct evd_buffer *buffer, size_t size_bytes) {
     size_t capacity_bytes = buffer->capacity_bytes * 2, needed_bytes;
     if (__builtin_add_overflow(buffer->size_bytes, size_bytes, &needed_bytes)) needed_bytes = SIZE_MAX;

@@ -59,6 +59,10 @@ struct evd_text evd_text_copy(struct evd_arena *arena, struct evd_text text) {
     return (struct evd_text){copy, text.size_bytes};
 }
 
+struct evd_text evd_text_copy_if_any(struct evd_arena *arena, struct evd_text text) {
+    return text.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_copy(arena, text);
+}
+
 struct evd_text evd_text_print(struct evd_arena *arena, const char *format, ...) {
     char scratch[128]; /* most texts fit, and are formatted once */
     va_list arguments;

@@ -34,6 +34,12 @@ void evd_uuid_map_put(struct evd_uuid_map *map, evd_uuid key, void *value) {
     (*link)->value = value;
 }
 
+bool evd_uuid_map_add(struct evd_uuid_map *set, evd_uuid key) {
+    if (evd_uuid_map_get(set, key) != NULL) return false;
+    evd_uuid_map_put(set, key, set);
+    return true;
+}
+
 evd_uuid evd_uuid_map_digest(const struct evd_uuid_map *map) {
     evd_uuid digest = evd_uuid_nil();
     for (size_t i = 0; i < map->bucket_count; i++)

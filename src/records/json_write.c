@@ -159,3 +159,9 @@ void evd_json_write(const struct evd_type *type, const void *from, struct evd_bu
     evd_json_write_members(type, from, to);
     evd_buffer_add_byte(to, '}');
 }
+
+struct evd_text evd_json_text(const struct evd_type *type, const void *from, struct evd_arena *arena) {
+    struct evd_buffer out = evd_buffer_of(arena, EVD_KIB);
+    evd_json_write(type, from, &out);
+    return evd_buffer_text(&out);
+}

@@ -1,5 +1,7 @@
 #include "evidenced/records/list.h"
 
+#include "evidenced/base/buffer.h"
+
 void *evd_list_put(struct evd_arena *arena, const void *items, size_t *count, size_t item_bytes, const void *old,
                    const void *item) {
     uint8_t *copy = evd_arena_alloc_array(arena, *count + 1, item_bytes);
@@ -12,6 +14,29 @@ void *evd_list_put(struct evd_arena *arena, const void *items, size_t *count, si
     if (old == NULL && item != NULL) memcpy(copy + kept++ * item_bytes, item, item_bytes);
     *count = kept;
     return kept == 0 ? NULL : copy;
+}
+
+void *evd_list_grow(struct evd_arena *arena, void *items, size_t count, size_t item_bytes) {
+    if ((count & (count - 1)) != 0) return items; /* the capacity is the next power of two */
+    void *grown = evd_arena_alloc_array(arena, count == 0 ? 1 : 2 * count, item_bytes);
+    if (count > 0) memcpy(grown, items, count * item_bytes);
+    return grown;
+}
+
+const void *evd_list_find_id(const void *items, size_t count, size_t item_bytes, size_t offset, evd_uuid key) {
+    for (size_t i = 0; i < count; i++) {
+        const uint8_t *item = (const uint8_t *)items + i * item_bytes;
+        if (evd_uuid_equal(*(const evd_uuid *)(item + offset), key)) return item;
+    }
+    return NULL;
+}
+
+const void *evd_list_find_text(const void *items, size_t count, size_t item_bytes, size_t offset, struct evd_text key) {
+    for (size_t i = 0; i < count; i++) {
+        const uint8_t *item = (const uint8_t *)items + i * item_bytes;
+        if (evd_text_equal(*(const struct evd_text *)(item + offset), key)) return item;
+    }
+    return NULL;
 }
 
 bool evd_uuids_contain(struct evd_uuids ids, evd_uuid id) {
@@ -32,4 +57,23 @@ static int by_id(const void *a, const void *b) {
 
 void evd_uuids_sort(struct evd_uuids ids) {
     if (ids.count > 1) qsort(ids.items, ids.count, sizeof *ids.items, by_id);
+}
+
+bool evd_texts_contain(struct evd_texts texts, struct evd_text text) {
+    return evd_list_find_text(texts.items, texts.count, sizeof text, 0, text) != NULL;
+}
+
+static int by_bytes(const void *a, const void *b) {
+    return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
+}
+
+void evd_texts_sort(struct evd_texts texts) {
+    if (texts.count > 1) qsort(texts.items, texts.count, sizeof *texts.items, by_bytes);
+}
+
+struct evd_text evd_texts_join(struct evd_texts texts, const char *separator, struct evd_arena *arena) {
+    struct evd_buffer out = evd_buffer_of(arena, 0);
+    for (size_t i = 0; i < texts.count; i++)
+        evd_buffer_print(&out, "%s" EVD_TEXT_FMT, i > 0 ? separator : "", EVD_TEXT_ARG(texts.items[i]));
+    return evd_buffer_text(&out);
 }

@@ -21,6 +21,12 @@ struct evd_buffer {
 void evd_buffer_init(struct evd_buffer *buffer, struct evd_arena *arena, size_t expected_bytes);
 void evd_buffer_print(struct evd_buffer *buffer, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
+/** An empty buffer, as evd_buffer_init makes it. */
+struct evd_buffer evd_buffer_of(struct evd_arena *arena, size_t expected_bytes);
+
+/** Adds the text, after `separator` unless the buffer is empty. */
+void evd_buffer_add_item(struct evd_buffer *buffer, const char *separator, struct evd_text text);
+
 /** Enlarge the buffer so that size_bytes more fit. */
 void evd_buffer_grow(struct evd_buffer *buffer, size_t size_bytes);
 

@@ -41,6 +41,9 @@ bool evd_text_is_blank(struct evd_text text);
 /** A copy in the arena, with a terminating NUL behind it that the length does not count. */
 struct evd_text evd_text_copy(struct evd_arena *arena, struct evd_text text);
 
+/** The same, but an empty text becomes one without bytes, which records and responses leave out. */
+struct evd_text evd_text_copy_if_any(struct evd_arena *arena, struct evd_text text);
+
 /** Formatted into the arena, as printf does, NUL behind it. */
 struct evd_text evd_text_print(struct evd_arena *arena, const char *format, ...) __attribute__((format(printf, 2, 3)));
 

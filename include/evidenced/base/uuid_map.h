@@ -20,4 +20,7 @@ void *evd_uuid_map_get(const struct evd_uuid_map *map, evd_uuid key);
 /** Add or replace an entry. Borrows `value`. */
 void evd_uuid_map_put(struct evd_uuid_map *map, evd_uuid key, void *value);
 
+/** For a map that is only a set of keys. Returns whether the key is new. */
+bool evd_uuid_map_add(struct evd_uuid_map *set, evd_uuid key);
+
 #endif

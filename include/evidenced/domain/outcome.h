@@ -112,6 +112,11 @@ static inline struct evd_outcome evd_outcome_of(enum evd_outcome_code code) {
     return (struct evd_outcome){.code = code};
 }
 
+/** NotFound, with a sentence for the person, which it borrows. */
+static inline struct evd_outcome evd_not_found(const char *detail) {
+    return (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = evd_text_from(detail)};
+}
+
 /** Refused, for a reason, with a sentence for the person (a literal; bytes NULL: the outcome's own). */
 static inline struct evd_outcome evd_refused(enum evd_reason reason, struct evd_text detail) {
     return (struct evd_outcome){.code = EVD_REFUSED, .reason = reason, .detail = detail};

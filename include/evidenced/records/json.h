@@ -43,6 +43,9 @@ bool evd_json_read_stored(const struct evd_type *type, struct evd_text text, str
 /** Render a struct as an object. Zero: optional members are left out, nullable ones are null, but lists are empty. */
 void evd_json_write(const struct evd_type *type, const void *from, struct evd_buffer *to);
 
+/** The same as a text in the arena. */
+struct evd_text evd_json_text(const struct evd_type *type, const void *from, struct evd_arena *arena);
+
 /** The members of the object alone, without braces, for EVD_MEMBERS and for composing. */
 void evd_json_write_members(const struct evd_type *type, const void *from, struct evd_buffer *to);
 

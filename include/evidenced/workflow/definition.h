@@ -20,9 +20,17 @@ enum {
     EVD_SWEEP_BATCH = 200
 };
 
-#define EVD_ADMIN_POST(command_name, subpath, answer_type)                                                             \
+#define EVD_PROJECT_POST(command_name, subpath, capability, answer_type)                                               \
     .name = (command_name), .method = EVD_COMMAND_POST, .path = "/v1/projects/{project}" subpath,                      \
-    .needs = EVD_CAN_ADMINISTER, .scope = EVD_WRITES_DEFINITIONS, .answer = &evd_type_##answer_type
+    .needs = (capability), .scope = EVD_WRITES_DEFINITIONS, .answer = &evd_type_##answer_type
+
+#define EVD_ADMIN_POST(command_name, subpath, answer_type)                                                             \
+    EVD_PROJECT_POST(command_name, subpath, EVD_CAN_ADMINISTER, answer_type)
+
+/* An edit by a member who may export, whose request is `id_request` and whose read hook is `id_read`. */
+#define EVD_ANALYST_COMMAND(id, command_name, subpath)                                                                 \
+    EVD_PROJECT_POST(command_name, subpath, EVD_CAN_EXPORT, record_receipt),                                           \
+        .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES, .request = &evd_type_##id##_request, .read = id##_read
 
 #define EVD_DEFINITION_COMMAND(command_name, subpath, request_type, answer_type)                                       \
     EVD_ADMIN_POST(command_name, subpath, answer_type), .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,              \

@@ -1,6 +1,7 @@
 #include "export/stream/stream.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/records/json.h"
 #include "evidenced/runtime/result_cache.h"
 #include "export/stream/withheld.h"
 
@@ -54,8 +55,12 @@ struct evd_outcome evd_whole_file_refuse(struct evd_call *call, struct evd_expor
 }
 
 bool evd_whole_file_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    const struct evd_whole_file *file = call->state;
     evd_sheet_start(&stream->sheet, out);
-    evd_buffer_add_text(out, ((const struct evd_whole_file *)call->state)->content);
+    if (file->type != NULL)
+        evd_json_write(file->type, file->view, out);
+    else
+        evd_buffer_add_text(out, file->content);
     return false;
 }
 

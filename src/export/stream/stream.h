@@ -28,6 +28,8 @@ struct evd_export_source {
 struct evd_whole_file {
     struct evd_outcome outcome;
     struct evd_text content;
+    const struct evd_type *type; /* if it is set, the file is `view` as JSON, and not `content` */
+    const void *view;
 };
 
 struct evd_outcome evd_whole_file_refuse(struct evd_call *call, struct evd_export_stream *stream);
