@@ -6,6 +6,7 @@
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/domain/checks/acceptance.h"
+#include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/dismissals.h"
 
 #include <assert.h>
@@ -82,7 +83,7 @@ static void reopen_read(struct evd_call *call) {
 static struct evd_outcome reopen_refuse(struct evd_call *call) {
     const struct decision *state = call->state;
     if (state->dismissal->acceptance != NULL) return evd_ok();
-    return (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = EVD_TEXT("This finding is not accepted.")};
+    return evd_not_found("This finding is not accepted.");
 }
 
 static void reopen_derive(struct evd_call *call) {
@@ -98,10 +99,8 @@ static void reopen_derive(struct evd_call *call) {
 }
 
 #define FINDING_COMMAND(command_name, verb)                                                                            \
-    .name = (command_name), .method = EVD_COMMAND_POST, .path = "/v1/projects/{project}/checks/" #verb,                \
-    .needs = EVD_CAN_ADMINISTER, .commit = EVD_COMMIT_TXN, .scope = EVD_WRITES_DEFINITIONS,                            \
-    .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES, .request = &evd_type_##verb##_finding_request,                   \
-    .answer = &evd_type_record_receipt, .read = verb##_read, .refuse = verb##_refuse, .derive = verb##_derive
+    EVD_DEFINITION_COMMAND(command_name, "/checks/" #verb, verb##_finding_request, record_receipt),                    \
+        .read = verb##_read, .refuse = verb##_refuse, .derive = verb##_derive
 
 const struct evd_command evd_command_accept_finding = {
     FINDING_COMMAND("AcceptFinding", accept),

@@ -9,10 +9,9 @@
 #include "evidenced/synthesis/reports/analyses/grade_result.h"
 #include "evidenced/synthesis/reports/counts_themes_outside/check.h"
 #include "evidenced/synthesis/reports/stored/synthesis_set.h"
+#include "evidenced/workflow/definition.h"
 
 #include <assert.h>
-
-#define SYNTHESES_PATH "/v1/projects/{project}/syntheses"
 
 struct edit {
     int64_t base_version;                        /* 0: a new synthesis */
@@ -64,8 +63,7 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     const struct edit *edit = call->state;
     struct evd_arena *arena = evd_call_arena(call);
     if (edit->set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    if (edit->base_version > 0 && edit->stored == NULL)
-        return (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = EVD_TEXT("This project has no such synthesis.")};
+    if (edit->base_version > 0 && edit->stored == NULL) return evd_not_found("This project has no such synthesis.");
     if (edit->stored != NULL && edit->stored->version != edit->base_version)
         return evd_stale_number(call, "synthesis", edit->base_version, edit->stored->version);
     if (edit->errors.total > 0) return evd_errors_outcome(&edit->errors);
@@ -89,11 +87,7 @@ static void edit_derive(struct evd_call *call) {
     head.seq = next.seq;
     EVD_INSERT_RECORD(call, synthesis_set, &next);
     EVD_PUT_RECORD(call, synthesis_head, &head);
-    const struct evd_record_receipt receipt = {.command_id = call->command_id,
-                                               .stamp = call->stamp,
-                                               .id = id_of(call, edit),
-                                               .version = edit->base_version + 1};
-    evd_call_receipt(call, &evd_type_record_receipt, &receipt);
+    evd_receipt_of_record(call, &(struct evd_record){.id = id_of(call, edit), .version = edit->base_version + 1});
 }
 
 static void create_synthesis_read(struct evd_call *call) {
@@ -111,21 +105,10 @@ static void delete_synthesis_read(struct evd_call *call) {
     edit_read(call, (struct edit){.base_version = request->base_version});
 }
 
-#define EDIT(id, command_name, command_path, ...)                                                                      \
-    const struct evd_command evd_command_##id = {.name = (command_name),                                               \
-                                                 .method = EVD_COMMAND_POST,                                           \
-                                                 .path = SYNTHESES_PATH command_path,                                  \
-                                                 .needs = EVD_CAN_EXPORT,                                              \
-                                                 .level = EVD_LEVEL_SYNTHESES,                                         \
-                                                 .commit = EVD_COMMIT_TXN,                                             \
-                                                 .scope = EVD_WRITES_DEFINITIONS,                                      \
-                                                 .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,                     \
-                                                 .request = &evd_type_##id##_request,                                  \
-                                                 .answer = &evd_type_record_receipt,                                   \
-                                                 .outcomes = EVD_OUTCOMES(__VA_ARGS__),                                \
-                                                 .read = id##_read,                                                    \
-                                                 .refuse = edit_refuse,                                                \
-                                                 .derive = edit_derive}
+#define EDIT(id, command_name, subpath, ...)                                                                           \
+    const struct evd_command evd_command_##id = {EVD_ANALYST_COMMAND(id, command_name, "/syntheses" subpath),          \
+                                                 .level = EVD_LEVEL_SYNTHESES, .outcomes = EVD_OUTCOMES(__VA_ARGS__),  \
+                                                 .refuse = edit_refuse, .derive = edit_derive}
 
 EDIT(create_synthesis, "CreateSynthesis", "", EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED);
 EDIT(update_synthesis, "UpdateSynthesis", "/{synthesis}", EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED,
@@ -149,7 +132,7 @@ static void list_derive(struct evd_call *call) {
 }
 
 const struct evd_command evd_command_list_syntheses = {
-    EVD_VIEW("ListSyntheses", SYNTHESES_PATH, EVD_CAN_EXPORT),
+    EVD_VIEW("ListSyntheses", "/v1/projects/{project}/syntheses", EVD_CAN_EXPORT),
     .answer = &evd_type_synthesis_list,
     .read = list_read,
     .refuse = list_refuse,

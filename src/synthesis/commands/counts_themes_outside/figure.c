@@ -3,6 +3,7 @@
 #include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/outside.h"
 #include "evidenced/synthesis/reports/counts_themes_outside/decoded_picture.h"
+#include "evidenced/workflow/definition.h"
 
 /* No figure is ever deleted, so these hold for a project's whole life. */
 enum { MOST_FIGURES = 200, MOST_FIGURES_BYTES = 64 * EVD_MIB };
@@ -70,22 +71,14 @@ static void upload_derive(struct evd_call *call) {
         EVD_INSERT_RECORD(call, outside_figure, &figure);
         EVD_PUT_RECORD(call, synthesis_head, &head);
     }
-    const struct evd_record_receipt receipt = {
-        .command_id = call->command_id, .stamp = call->stamp, .id = upload->id, .version = 1};
-    evd_call_receipt(call, &evd_type_record_receipt, &receipt);
+    evd_receipt_of_record(call, &(struct evd_record){.id = upload->id, .version = 1});
 }
 
 const struct evd_command evd_command_upload_outside_figure = {
-    .name = "UploadOutsideFigure",
-    .method = EVD_COMMAND_POST,
-    .path = "/v1/projects/{project}/outside-figures",
-    .needs = EVD_CAN_EXPORT,
+    EVD_PROJECT_POST("UploadOutsideFigure", "/outside-figures", EVD_CAN_EXPORT, record_receipt),
     .level = EVD_LEVEL_SYNTHESES,
-    .commit = EVD_COMMIT_TXN,
-    .scope = EVD_WRITES_DEFINITIONS,
     .references = true,
     .body_limit_bytes = EVD_LIMIT_FIGURE_BYTES,
-    .answer = &evd_type_record_receipt,
     .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED, EVD_REFUSED),
     .read = upload_read,
     .refuse = upload_refuse,

@@ -43,8 +43,7 @@ static struct evd_outcome refuse_request(struct evd_call *call) {
     const struct evd_outcome outcome = evd_grade_stored_refuse(&state->stored, true);
     int64_t version = state->before == NULL ? 0 : state->before->version;
     if (outcome.code != EVD_OK) return outcome;
-    if (state->row == NULL)
-        return (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = EVD_TEXT("This table has no such row.")};
+    if (state->row == NULL) return evd_not_found("This table has no such row.");
     if (version != state->base_version) return evd_stale_number(call, "rating", state->base_version, version);
     if (state->judgement == NULL) return evd_ok();
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);

@@ -16,7 +16,7 @@ void evd_grade_stored_read(struct evd_call *call, struct evd_grade_stored *store
 struct evd_outcome evd_grade_stored_refuse(const struct evd_grade_stored *stored, bool needs_table) {
     if (stored->set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     if (stored->table != NULL || !needs_table) return evd_ok();
-    return (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = EVD_TEXT("This project has no such table.")};
+    return evd_not_found("This project has no such table.");
 }
 
 static struct evd_grade_set next_set(struct evd_call *call, const struct evd_grade_stored *stored,
@@ -48,9 +48,6 @@ void evd_grade_stored_write(struct evd_call *call, const struct evd_grade_stored
     head.seq = set.seq;
     EVD_INSERT_RECORD(call, grade_set, &set);
     EVD_PUT_RECORD(call, grade_head, &head);
-    const struct evd_record_receipt receipt = {.command_id = call->command_id,
-                                               .stamp = call->stamp,
-                                               .id = next == NULL ? call->ids.table : next->id,
-                                               .version = version};
-    evd_call_receipt(call, &evd_type_record_receipt, &receipt);
+    evd_receipt_of_record(call,
+                          &(struct evd_record){.id = next == NULL ? call->ids.table : next->id, .version = version});
 }

@@ -4,13 +4,9 @@
 
 #include "commands/support.h"
 #include "evidenced/synthesis/domain/grade/tables.h"
+#include "evidenced/workflow/definition.h"
 
-#define EVD_GRADE_PATH "/v1/projects/{project}/grade-tables"
-
-#define EVD_GRADE_COMMAND(id, command_name, command_path)                                                              \
-    .name = (command_name), .method = EVD_COMMAND_POST, .path = EVD_GRADE_PATH command_path, .needs = EVD_CAN_EXPORT,  \
-    .commit = EVD_COMMIT_TXN, .scope = EVD_WRITES_DEFINITIONS, .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,       \
-    .request = &evd_type_##id##_request, .answer = &evd_type_record_receipt, .read = id##_read
+#define EVD_GRADE_COMMAND(id, command_name, subpath) EVD_ANALYST_COMMAND(id, command_name, "/grade-tables" subpath)
 
 struct evd_grade_stored {
     const struct evd_grade_head *head;

@@ -174,7 +174,7 @@ static void list_derive(struct evd_call *call) {
 }
 
 const struct evd_command evd_command_list_grade_tables = {
-    EVD_VIEW("ListGradeTables", EVD_GRADE_PATH, EVD_CAN_EXPORT),
+    EVD_VIEW("ListGradeTables", "/v1/projects/{project}/grade-tables", EVD_CAN_EXPORT),
     .answer = &evd_type_grade_table_list,
     .read = list_read,
     .refuse = list_refuse,

@@ -1,5 +1,6 @@
 /* Freezing the flow as a report that never changes. */
 #include "evidenced/synthesis/commands/bodies.h"
+#include "evidenced/workflow/definition.h"
 #include "synthesis/commands/prisma/prisma.h"
 
 static struct evd_outcome freeze_refuse(struct evd_call *call) {
@@ -16,15 +17,7 @@ static void freeze_derive(struct evd_call *call) {
 }
 
 const struct evd_command evd_command_freeze_flow = {
-    .name = "FreezeFlow",
-    .method = EVD_COMMAND_POST,
-    .path = EVD_FLOW_PATH "/reports",
-    .needs = EVD_CAN_ADMINISTER,
-    .commit = EVD_COMMIT_TXN,
-    .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,
-    .request = &evd_type_freeze_request,
-    .answer = &evd_type_record_receipt,
-    .scope = EVD_WRITES_DEFINITIONS,
+    EVD_DEFINITION_COMMAND("FreezeFlow", "/prisma/reports", freeze_request, record_receipt),
     .query = EVD_QUERY(EVD_FLOW_PARAMETERS, EVD_FLOW_SCOPE_PARAMETERS),
     .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED),
     .read = evd_flow_read,

@@ -1,6 +1,7 @@
 /* How a file was read and what it would become. */
 #include "commands/project/create.h"
 
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/commands/reading.h"
 #include "evidenced/synthesis/domain/imported/questions.h"
@@ -100,8 +101,7 @@ static struct evd_texts unused_answers(const struct evd_review_source *source, s
     struct evd_texts ids = {0};
     for (size_t i = 0; i < source->choice_count && ids.count < MOST; i++) {
         if (evd_imported_choice_is_used(source->project->review, source->choices, i)) continue;
-        if (ids.items == NULL) ids.items = EVD_NEW_ARRAY(arena, struct evd_text, MOST);
-        ids.items[ids.count++] = evd_text_cut(source->choices[i].id, EVD_LIMIT_NAME_BYTES);
+        *EVD_LIST_APPEND(arena, ids) = evd_text_cut(source->choices[i].id, EVD_LIMIT_NAME_BYTES);
     }
     return ids;
 }
@@ -169,8 +169,7 @@ static struct evd_texts combined_rows_of(const struct evd_meta_result *meta, str
     struct evd_texts labels = {0};
     for (size_t i = 0; i < meta->row_count; i++) {
         if (!meta->rows[i].data.has_combined_arms) continue;
-        if (labels.items == NULL) labels.items = EVD_NEW_ARRAY(arena, struct evd_text, meta->row_count - i);
-        labels.items[labels.count++] = evd_text_copy(arena, evd_text_cut(meta->rows[i].label, EVD_LIMIT_NAME_BYTES));
+        *EVD_LIST_APPEND(arena, labels) = evd_text_copy(arena, evd_text_cut(meta->rows[i].label, EVD_LIMIT_NAME_BYTES));
     }
     return labels;
 }

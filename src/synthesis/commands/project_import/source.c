@@ -51,11 +51,8 @@ static struct evd_outcome parse_address_answers(struct evd_call *call, struct ev
         take_choices(source, given.items.items, given.items.count, call->arena);
         return evd_ok();
     }
-    return (struct evd_outcome){
-        .code = EVD_MALFORMED,
-        .cause = EVD_CAUSE_API_MISUSE,
-        .detail = EVD_TEXT("`answers` is a JSON list such as [{\"id\": \"control\", \"value\": \"Placebo\"}]."),
-        .members = EVD_TEXT("\"parameter\":\"answers\"")};
+    return evd_misuse(EVD_TEXT("`answers` is a JSON list such as [{\"id\": \"control\", \"value\": \"Placebo\"}]."),
+                      EVD_TEXT("\"parameter\":\"answers\""));
 }
 
 struct evd_outcome evd_review_source_parse(struct evd_call *call) {
@@ -94,10 +91,8 @@ static struct evd_outcome read_review(const struct evd_call *call, const struct 
     struct evd_table_refusal refusal;
     const bool is_revman = evd_revman_detect(file.content, scratch);
     if (is_revman && file.recipes != NULL)
-        return (struct evd_outcome){
-            .code = EVD_MALFORMED,
-            .cause = EVD_CAUSE_API_MISUSE,
-            .detail = EVD_TEXT("A RevMan file says itself what its numbers are. Send it without `recipes`.")};
+        return evd_misuse(EVD_TEXT("A RevMan file says itself what its numbers are. Send it without `recipes`."),
+                          (struct evd_text){0});
     const bool is_read = is_revman ? evd_revman_read(&file, arena, ret_review, &refusal)
                                    : evd_result_sheets_read(&file, arena, ret_review, &refusal);
     if (!is_read) return evd_table_refusal_malformed(&refusal, call->arena);

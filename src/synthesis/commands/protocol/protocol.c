@@ -8,9 +8,8 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
+#include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/protocol_write.h"
-
-#define PROTOCOL_PATH "/v1/projects/{project}/protocol"
 
 enum { MOST_CORRECTIONS = 100 };
 
@@ -67,9 +66,7 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
 static void edit_derive(struct evd_call *call) {
     const struct edit *edit = call->state;
     evd_protocol_entry_write(call, edit->head, edit->entry);
-    const struct evd_record_receipt receipt = {
-        .command_id = call->command_id, .stamp = call->stamp, .id = edit->entry.subject, .version = edit->entry.seq};
-    evd_call_receipt(call, &evd_type_record_receipt, &receipt);
+    evd_receipt_of_record(call, &(struct evd_record){.id = edit->entry.subject, .version = edit->entry.seq});
 }
 
 static struct evd_text trimmed(struct evd_text text) {
@@ -170,8 +167,7 @@ static void describe_search_read(struct evd_call *call) {
     if (is_new || (first != NULL && first->source.size_bytes > 0))
         edit->refusal = state_source(call, &edit->entry);
     else if (!is_import && step == NULL)
-        edit->refusal = (struct evd_outcome){
-            .code = EVD_NOT_FOUND, .detail = EVD_TEXT("This project has no such import, external step or search.")};
+        edit->refusal = evd_not_found("This project has no such import, external step or search.");
     else if (step != NULL && !evd_step_has_search(step))
         edit->refusal = evd_invalid(call, "/searchId", EVD_ERROR_NOT_A_SEARCH);
     else if (request->source.size_bytes > 0 || request->source_type.value != 0)
@@ -194,29 +190,18 @@ static void explain_amendment_read(struct evd_call *call) {
     edit->entry.reason = trimmed(request->reason);
     for (size_t i = 0; i < HISTORY_COUNT; i++)
         if (versions[i] != NULL) return;
-    edit->refusal =
-        (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = EVD_TEXT("This project has no such amendment.")};
+    edit->refusal = evd_not_found("This project has no such amendment.");
 }
 
-#define EDIT(id, command_name, command_path, ...)                                                                      \
-    const struct evd_command evd_command_##id = {.name = (command_name),                                               \
-                                                 .method = EVD_COMMAND_POST,                                           \
-                                                 .path = (command_path),                                               \
-                                                 .needs = EVD_CAN_ADMINISTER,                                          \
-                                                 .commit = EVD_COMMIT_TXN,                                             \
-                                                 .scope = EVD_WRITES_DEFINITIONS,                                      \
-                                                 .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,                     \
-                                                 .request = &evd_type_##id##_request,                                  \
-                                                 .answer = &evd_type_record_receipt,                                   \
-                                                 .outcomes = EVD_OUTCOMES(__VA_ARGS__),                                \
-                                                 .read = id##_read,                                                    \
-                                                 .refuse = edit_refuse,                                                \
-                                                 .derive = edit_derive}
+#define EDIT(id, command_name, subpath, ...)                                                                           \
+    const struct evd_command evd_command_##id = {                                                                      \
+        EVD_DEFINITION_COMMAND(command_name, "/protocol" subpath, id##_request, record_receipt),                       \
+        .outcomes = EVD_OUTCOMES(__VA_ARGS__), .read = id##_read, .refuse = edit_refuse, .derive = edit_derive}
 #define REFUSALS EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED
 
-EDIT(set_protocol, "SetProtocol", PROTOCOL_PATH, REFUSALS, EVD_VALIDATION_FAILED, EVD_REFUSED);
-EDIT(describe_search, "DescribeSearch", PROTOCOL_PATH "/searches", REFUSALS, EVD_VALIDATION_FAILED);
-EDIT(explain_amendment, "ExplainAmendment", PROTOCOL_PATH "/reasons", REFUSALS);
+EDIT(set_protocol, "SetProtocol", "", REFUSALS, EVD_VALIDATION_FAILED, EVD_REFUSED);
+EDIT(describe_search, "DescribeSearch", "/searches", REFUSALS, EVD_VALIDATION_FAILED);
+EDIT(explain_amendment, "ExplainAmendment", "/reasons", REFUSALS);
 
 /* The view. */
 
@@ -249,7 +234,7 @@ static void view_derive(struct evd_call *call) {
 }
 
 const struct evd_command evd_command_get_protocol = {
-    EVD_VIEW("GetProtocol", PROTOCOL_PATH, EVD_CAN_READ),
+    EVD_VIEW("GetProtocol", "/v1/projects/{project}/protocol", EVD_CAN_READ),
     .query = EVD_QUERY(&statements_only),
     .answer = &evd_type_protocol,
     .read = view_read,
