@@ -118,7 +118,7 @@ struct evd_net_changes evd_net_changes_of(struct evd_plan_history history, struc
                       .found = EVD_NEW_ARRAY(arena, struct evd_protocol_change, history.edit_count)};
     struct evd_plan_edit *edits = history.edits;
     if (history.edit_count == 0) return run.net;
-    qsort(edits, history.edit_count, sizeof *edits, by_subject);
+    if (history.edit_count > 1) qsort(edits, history.edit_count, sizeof *edits, by_subject);
     for (size_t first = 0, i = 0; i < history.edit_count; i++) {
         if (i + 1 < history.edit_count &&
             evd_uuid_equal(edits[i].change.amendment.subject, edits[i + 1].change.amendment.subject))

@@ -16,7 +16,7 @@ struct evd_report_analyses {
     /* Of the analyses that have been accounted for. */
     size_t accounted_count;
     struct evd_uuid_map is_pooled;
-    struct evd_buffer pooled; /* the ids of those studies */
+    struct evd_uuids pooled; /* the ids of those studies */
 };
 
 /**

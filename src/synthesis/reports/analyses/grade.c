@@ -67,15 +67,6 @@ const int64_t *evd_grade_included_read(struct evd_call *call) {
     return read_included(call, (struct evd_flow_time){.studies = UINT64_MAX, .searches = UINT64_MAX});
 }
 
-static struct evd_outcome visit_analysed(struct evd_call *call, const struct evd_report *report) {
-    struct evd_outcome outcome = evd_ok();
-    for (size_t i = 0; outcome.code == EVD_OK && i < report->form_count; i++)
-        if (evd_report_analyses_need(report, &report->forms[i].results) ||
-            evd_report_syntheses_need(report, report->forms[i].results.id))
-            outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});
-    return outcome;
-}
-
 struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd_grade_table *table,
                                          const struct evd_grade_row *row, struct evd_grade_result **ret_result) {
     struct evd_grade_sources sources = {0};
@@ -89,7 +80,7 @@ struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd
         struct evd_report *report = NULL;
         call->attempt_arena.cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
         struct evd_outcome outcome = evd_report_read(call, request, &report);
-        if (outcome.code == EVD_OK) outcome = visit_analysed(call, report);
+        if (outcome.code == EVD_OK) outcome = evd_report_visit_needed(call, report);
         if (outcome.code == EVD_OK) sources = sources_of(report);
         if (outcome.code == EVD_OK && is_outside) outcome = evd_report_outside_results(report, &sources.syntheses);
         if (outcome.code != EVD_OK) return outcome;
@@ -99,11 +90,6 @@ struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd
 }
 
 /* The source of the route. */
-
-struct summarised {
-    struct evd_outcome outcome;
-    struct evd_grade_summary view;
-};
 
 /* Only a narrative with a number of studies, or an outside result, is worth a count of the flow. */
 static const int64_t *read_included_at_cut(struct evd_call *call) {
@@ -118,37 +104,24 @@ static const int64_t *read_included_at_cut(struct evd_call *call) {
 }
 
 static void summary_read(struct evd_call *call, const struct evd_export_stream *stream) {
-    struct summarised *state = EVD_CALL_STATE(call, summarised);
+    struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
+    struct evd_grade_summary *view = EVD_NEW(evd_call_arena(call), struct evd_grade_summary);
+    *file = (struct evd_whole_file){.type = &evd_type_grade_summary, .view = view};
     struct evd_report *report = NULL;
     struct evd_protocol protocol = {0};
     (void)stream;
     const int64_t *included = read_included_at_cut(call);
     const bool has_outside = has_outside_result(evd_grade_set_read(call, call->cut.stamp));
-    state->outcome = evd_export_report_read(call, PARTS | (has_outside ? EVD_REPORT_SYNTHESES : 0), &report);
-    if (state->outcome.code == EVD_OK) state->outcome = visit_analysed(call, report);
-    if (state->outcome.code == EVD_OK)
-        state->outcome = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);
-    if (state->outcome.code == EVD_OK)
-        state->outcome = summarise(call, report, protocol.statements, included, &state->view);
+    file->outcome = evd_export_report_read(call, PARTS | (has_outside ? EVD_REPORT_SYNTHESES : 0), &report);
+    if (file->outcome.code == EVD_OK) file->outcome = evd_report_visit_needed(call, report);
+    if (file->outcome.code == EVD_OK)
+        file->outcome = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);
+    if (file->outcome.code == EVD_OK) file->outcome = summarise(call, report, protocol.statements, included, view);
     /* A client may send a definition back to a daemon of 0.7.0, which refuses ids. */
-    for (size_t i = 0;
-         state->outcome.code == EVD_OK && evd_call_level(call) < EVD_LEVEL_IDS && i < state->view.tables.count; i++)
-        state->view.tables.items[i].definition =
-            evd_grade_definition_without_ids(state->view.tables.items[i].definition, evd_call_arena(call));
+    for (size_t i = 0; file->outcome.code == EVD_OK && evd_call_level(call) < EVD_LEVEL_IDS && i < view->tables.count;
+         i++)
+        view->tables.items[i].definition =
+            evd_grade_definition_without_ids(view->tables.items[i].definition, evd_call_arena(call));
 }
 
-static struct evd_outcome summary_refuse(struct evd_call *call, struct evd_export_stream *stream) {
-    const struct summarised *state = call->state;
-    (void)stream;
-    return state->outcome;
-}
-
-static bool summary_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
-    const struct summarised *state = call->state;
-    (void)stream;
-    evd_json_write(&evd_type_grade_summary, &state->view, out);
-    return false;
-}
-
-const struct evd_export_source evd_source_grade_summary = {
-    .read = summary_read, .refuse = summary_refuse, .write = summary_write, .is_report = true};
+const struct evd_export_source evd_source_grade_summary = EVD_WHOLE_FILE_SOURCE(summary_read);

@@ -20,14 +20,8 @@ static struct evd_figure_pages pages_of(const struct evd_synthesis_result *resul
     return kind->figure == NULL ? ((struct evd_figure_pages){0}) : kind->figure(result, arena);
 }
 
-static struct evd_buffer empty_buffer(struct evd_arena *arena) {
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 8 * EVD_KIB);
-    return out;
-}
-
 static struct evd_text svg_of(struct evd_figure_pages pages, struct evd_arena *arena) {
-    struct evd_buffer out = empty_buffer(arena);
+    struct evd_buffer out = evd_buffer_of(arena, 8 * EVD_KIB);
     evd_figure_pages_write(pages, &out);
     return evd_buffer_text(&out);
 }
@@ -53,11 +47,7 @@ static const struct evd_synthesis_result *read_result(struct evd_call *call, str
     evd_reader_begin_long(call);
     file->outcome = evd_export_report_read(
         call, EVD_REPORT_RESULTS | EVD_REPORT_INCLUDED_ONLY | EVD_REPORT_SYNTHESES | parts_of_kind(call), &report);
-    for (size_t i = 0; file->outcome.code == EVD_OK && i < report->form_count; i++) {
-        const struct evd_report_form *form = &report->forms[i];
-        if (evd_report_syntheses_need(report, form->results.id) || evd_report_analyses_need(report, &form->results))
-            file->outcome = evd_report_visit(call, report, form, (struct evd_study_visitor){0});
-    }
+    if (file->outcome.code == EVD_OK) file->outcome = evd_report_visit_needed(call, report);
     if (file->outcome.code == EVD_OK) file->outcome = evd_report_syntheses(report, &results);
     if (results.count == 0 || results.items->summary->left_out.size_bytes == 0) return results.items;
     file->outcome = (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED, .detail = results.items->summary->left_out};
@@ -72,12 +62,10 @@ static void result_read(struct evd_call *call, const struct evd_export_stream *s
     if (read == NULL) return;
     struct evd_synthesis_result result = *read;
     const struct evd_figure_pages pages = pages_of(read, arena);
-    struct evd_buffer out = empty_buffer(arena);
     if (pages.count > 0)
         result.figure =
             (struct evd_texts){evd_arena_copy(arena, pages.items, pages.count * sizeof *pages.items), pages.count};
-    evd_json_write(&evd_type_synthesis_result, &result, &out);
-    file->content = evd_buffer_text(&out);
+    file->content = evd_json_text(&evd_type_synthesis_result, &result, arena);
 }
 
 static void figure_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -87,8 +75,7 @@ static void figure_read(struct evd_call *call, const struct evd_export_stream *s
     if (result == NULL) return;
     const struct evd_figure_pages pages = pages_of(result, evd_call_arena(call));
     if (pages.count == 0)
-        file->outcome =
-            (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = EVD_TEXT("This synthesis has no figure.")};
+        file->outcome = evd_not_found("This synthesis has no figure.");
     else
         file->content = svg_of(pages, evd_call_arena(call));
 }
@@ -97,10 +84,10 @@ static void table_read(struct evd_call *call, const struct evd_export_stream *st
     struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
     const struct evd_synthesis_result *result = read_result(call, file);
     if (result == NULL) return;
-    struct evd_buffer out = empty_buffer(evd_call_arena(call));
+    struct evd_buffer out = evd_buffer_of(evd_call_arena(call), 8 * EVD_KIB);
     struct evd_sheet_writer writer = evd_sheet_paper_writer(&stream->sheet, &out);
     if (kind_of(result)->write_csv == NULL)
-        file->outcome = (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = EVD_TEXT("This synthesis has no table.")};
+        file->outcome = evd_not_found("This synthesis has no table.");
     else
         kind_of(result)->write_csv(result, &writer);
     file->content = evd_buffer_text(&out);
@@ -125,7 +112,7 @@ static void add_files(struct evd_paper *paper, const struct evd_synthesis_result
     const struct evd_figure_pages pages = pages_of(result, scratch);
     if (pages.count > 0) evd_paper_add(paper, figure_file, svg_of(pages, scratch));
     if (kind_of(result)->write_csv == NULL) return;
-    struct evd_buffer out = empty_buffer(scratch);
+    struct evd_buffer out = evd_buffer_of(scratch, 8 * EVD_KIB);
     struct evd_sheet_writer writer = evd_sheet_paper_writer(paper->staged, &out);
     kind_of(result)->write_csv(result, &writer);
     evd_paper_add(paper, table_file, evd_buffer_text(&out));

@@ -22,7 +22,8 @@ struct evd_synthesis_reading {
     const struct evd_synthesis *synthesis; /* it passed `check` */
     struct evd_arena *arena;               /* lasts as long as the report's totals */
     void *state;                           /* the kind's own; NULL at first */
-    struct evd_buffer retracted;           /* of struct evd_synthesis_study */
+    struct evd_synthesis_study *retracted;
+    size_t retracted_count;
     struct evd_report_figures *figures;
 };
 

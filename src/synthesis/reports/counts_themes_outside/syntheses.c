@@ -2,6 +2,7 @@
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 
 #include "evidenced/records/bson.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/retractions.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/themes.h"
 #include "evidenced/synthesis/domain/versions/totals.h"
@@ -38,9 +39,7 @@ struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_r
     if (set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     const bool is_one = !evd_uuid_is_nil(call->ids.synthesis);
     const struct evd_synthesis *items = is_one ? evd_synthesis_find(set, call->ids.synthesis) : set->syntheses.items;
-    if (is_one && items == NULL)
-        return (struct evd_outcome){
-            .code = EVD_NOT_FOUND, .detail = EVD_TEXT("This project has no such synthesis, or had none at that time.")};
+    if (is_one && items == NULL) return evd_not_found("This project has no such synthesis, or had none at that time.");
     struct evd_report_syntheses *all = report->syntheses = EVD_NEW(report->totals, struct evd_report_syntheses);
     struct evd_errors errors;
     evd_errors_init(&errors, evd_call_arena(call));
@@ -55,7 +54,6 @@ struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_r
         evd_arena_init_child(&entry->arena, report->totals, EVD_LIMIT_IMPORT_ARENA_BYTES);
         entry->reading = (struct evd_synthesis_reading){
             .call = call, .report = report, .synthesis = &items[i], .arena = &entry->arena, .figures = &all->figures};
-        evd_buffer_init(&entry->reading.retracted, &entry->arena, sizeof(struct evd_synthesis_study));
         all->results[i].synthesis = evd_arena_copy(report->totals, &items[i], sizeof *items);
     }
     return evd_outcome_of(errors.total == 0 ? EVD_OK : EVD_STORE_IS_CORRUPT);
@@ -74,7 +72,7 @@ bool evd_report_syntheses_need(const struct evd_report *report, evd_uuid form) {
 void evd_synthesis_note_retracted(struct evd_synthesis_reading *reading, evd_uuid study, struct evd_text label) {
     const struct evd_synthesis_study named = {
         .id = study, .label = evd_text_copy(reading->arena, evd_text_cut(label, EVD_LIMIT_RESULT_NAME_BYTES))};
-    evd_buffer_add(&reading->retracted, &named, sizeof named);
+    *EVD_ARRAY_APPEND(reading->arena, reading->retracted, reading->retracted_count) = named;
 }
 
 /* The summary then has only a name and the reason. */
@@ -133,9 +131,8 @@ static struct evd_outcome finish(struct evd_report_syntheses *all, size_t at) {
     entry->outcome = entry->kind->finish(reading, result);
     if (entry->outcome.code == EVD_SIZE_LIMIT_EXCEEDED) leave_out(all, at, entry->outcome);
     if (entry->outcome.code == EVD_OK)
-        result->retractions = evd_synthesis_retractions_of(
-            result, (const struct evd_synthesis_study *)reading->retracted.bytes,
-            reading->retracted.size_bytes / sizeof(struct evd_synthesis_study), reading->arena);
+        result->retractions =
+            evd_synthesis_retractions_of(result, reading->retracted, reading->retracted_count, reading->arena);
     return entry->outcome;
 }
 

@@ -61,6 +61,8 @@ static bool file_write(struct evd_call *call, struct evd_export_stream *stream, 
         evd_json_write(&evd_type_manuscript_parts, &parts, out);
     } else if (stream->part.source == &evd_source_manuscript_markdown)
         evd_manuscript_write_markdown(evd_manuscript_requested(call, file->manuscript), out);
+    else if (stream->part.source == &evd_source_manuscript_references)
+        write_ris(evd_manuscript_requested(call, file->manuscript), out);
     else
         evd_json_write(&evd_type_manuscript, evd_manuscript_requested(call, file->manuscript), out);
     return false;
@@ -70,16 +72,7 @@ static bool file_write(struct evd_call *call, struct evd_export_stream *stream, 
     { .read = file_read, .refuse = file_refuse, .write = file_write, .is_report = true }
 
 const struct evd_export_source evd_source_manuscript = SOURCE, evd_source_manuscript_markdown = SOURCE,
-                               evd_source_manuscript_parts = SOURCE;
-
-static bool references_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
-    (void)stream;
-    write_ris(evd_manuscript_requested(call, ((const struct file *)call->state)->manuscript), out);
-    return false;
-}
-
-const struct evd_export_source evd_source_manuscript_references = {
-    .read = file_read, .refuse = file_refuse, .write = references_write, .is_report = true};
+                               evd_source_manuscript_parts = SOURCE, evd_source_manuscript_references = SOURCE;
 
 /* paper.zip */
 

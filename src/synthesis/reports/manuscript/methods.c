@@ -3,29 +3,15 @@
 #include "synthesis/reports/manuscript/manuscript.h"
 #include "synthesis/reports/reader/export_read.h"
 
-struct drafting {
-    struct evd_outcome outcome;
-    struct evd_report *report;
-};
-
 static void methods_read(struct evd_call *call, const struct evd_export_stream *stream) {
-    struct drafting *state = EVD_CALL_STATE(call, drafting);
+    struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
+    struct evd_report *report = NULL;
     (void)stream;
-    state->outcome = evd_export_report_read(call, EVD_REPORT_METHODS, &state->report);
+    file->outcome = evd_export_report_read(call, EVD_REPORT_METHODS, &report);
+    if (file->outcome.code != EVD_OK) return;
+    struct evd_buffer out = evd_buffer_of(evd_call_arena(call), 8 * EVD_KIB);
+    evd_methods_write_text(&report->methods, &out);
+    file->content = evd_buffer_text(&out);
 }
 
-static struct evd_outcome methods_refuse(struct evd_call *call, struct evd_export_stream *stream) {
-    const struct drafting *state = call->state;
-    (void)stream;
-    return state->outcome;
-}
-
-static bool methods_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
-    const struct drafting *state = call->state;
-    evd_sheet_start(&stream->sheet, out);
-    evd_methods_write_text(&state->report->methods, out);
-    return false;
-}
-
-const struct evd_export_source evd_source_methods = {
-    .read = methods_read, .refuse = methods_refuse, .write = methods_write, .is_report = true};
+const struct evd_export_source evd_source_methods = EVD_WHOLE_FILE_SOURCE(methods_read);

@@ -92,5 +92,4 @@ static void version_read(struct evd_call *call, const struct evd_export_stream *
 
 const struct evd_export_source evd_source_version_reader_page = EVD_WHOLE_FILE_SOURCE(version_read);
 
-const struct evd_export_source evd_source_reader_page = {
-    .read = present_read, .refuse = evd_whole_file_refuse, .write = evd_whole_file_write, .is_report = true};
+const struct evd_export_source evd_source_reader_page = EVD_WHOLE_FILE_SOURCE(present_read);

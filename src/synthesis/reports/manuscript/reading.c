@@ -178,9 +178,7 @@ static void read_other_references(struct evd_manuscript_reading *reading) {
     for (size_t i = 0; i < reading->report->form_count; i++)
         for (struct evd_described_study *study = reading->forms[i].studies; study != NULL; study = study->next) {
             evd_uuid id = study->labelled->id;
-            if (evd_uuid_map_get(&reading->included.by_id, id) != NULL || evd_uuid_map_get(&listed, id) != NULL)
-                continue;
-            evd_uuid_map_put(&listed, id, study);
+            if (evd_uuid_map_get(&reading->included.by_id, id) != NULL || !evd_uuid_map_add(&listed, id)) continue;
             evd_study_labels_add(&others.studies, *study->labelled, arena);
         }
     if (reading->included.count + others.studies.count > EVD_MANUSCRIPT_REPORTS)
@@ -225,12 +223,6 @@ static int64_t count_open_findings(const struct evd_review_checks *checks, evd_u
     return count;
 }
 
-static bool names_id(const struct evd_analysis_definition *definition, evd_uuid id) {
-    for (size_t i = 0; i < definition->ids.count; i++)
-        if (evd_uuid_equal(definition->ids.items[i].id, id)) return true;
-    return false;
-}
-
 static bool is_of_primary_outcome(const struct evd_methods *methods, const struct evd_analysis_definition *definition) {
     for (const struct evd_methods_form *form = methods->forms; form < methods->forms + methods->form_count; form++) {
         const struct evd_form_version *version = evd_definition_version(form->results->definition);
@@ -239,7 +231,7 @@ static bool is_of_primary_outcome(const struct evd_methods *methods, const struc
             for (size_t i = 0; i < list->options.count; i++) {
                 const struct evd_question_option *option = &list->options.items[i];
                 if (option->outcome != NULL && option->outcome->rank.value == EVD_RANK_PRIMARY &&
-                    names_id(definition, evd_glossary_id(version->form, list->id, option->id)))
+                    EVD_LIST_FIND(definition->ids, id, evd_glossary_id(version->form, list->id, option->id)) != NULL)
                     return true;
             }
     }

@@ -67,23 +67,16 @@ static struct evd_outcome read_values(struct evd_call *call, struct evd_value_li
     const struct evd_argument version = evd_call_argument(call, &evd_parameter_saved_version);
     if (version.count == 0) return read_at_cut(call, lists);
     if (evd_call_argument(call, &evd_parameter_as_of).count == 0) return read_version(call, version.id, lists);
-    return (struct evd_outcome){.code = EVD_MALFORMED,
-                                .cause = EVD_CAUSE_API_MISUSE,
-                                .detail = EVD_TEXT("Give `asOf` or `version`, but not both."),
-                                .members = EVD_TEXT("\"parameter\":\"version\"")};
+    return evd_misuse(EVD_TEXT("Give `asOf` or `version`, but not both."), EVD_TEXT("\"parameter\":\"version\""));
 }
 
 static void values_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
     struct evd_value_lists lists = {.arena = evd_call_arena(call)};
-    struct evd_buffer out;
     (void)stream;
     lists.arena->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
     file->outcome = read_values(call, &lists);
-    if (file->outcome.code != EVD_OK) return;
-    evd_buffer_init(&out, lists.arena, 64 * EVD_KIB);
-    evd_json_write(&evd_type_review_values, &lists.view, &out);
-    file->content = evd_buffer_text(&out);
+    if (file->outcome.code == EVD_OK) file->content = evd_json_text(&evd_type_review_values, &lists.view, lists.arena);
 }
 
 const struct evd_export_source evd_source_values = EVD_WHOLE_FILE_SOURCE(values_read);

@@ -61,9 +61,7 @@ static const struct evd_paper_file methods_file = {
     .name = "methods.txt", .about = "A draft of the methods. Replace what is in square brackets.", .has_bom = true};
 
 static struct evd_buffer empty_buffer(const struct evd_paper *paper) {
-    struct evd_buffer out;
-    evd_buffer_init(&out, evd_call_arena(paper->call), 8 * EVD_KIB);
-    return out;
+    return evd_buffer_of(evd_call_arena(paper->call), 8 * EVD_KIB);
 }
 
 static void add_flow_and_methods(struct evd_paper *paper, bool is_earlier) {

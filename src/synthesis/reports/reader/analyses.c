@@ -39,9 +39,7 @@ struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_re
         analyses->count = 1;
         analyses->data.keeps_sources = true;
         if (analyses->items == NULL)
-            return (struct evd_outcome){.code = EVD_NOT_FOUND,
-                                        .detail =
-                                            EVD_TEXT("This project has no such analysis, or had none at that time.")};
+            return evd_not_found("This project has no such analysis, or had none at that time.");
     }
     if (!proposes(report)) evd_review_data_restrict(&analyses->data, plan, analyses->items, analyses->count);
     return evd_ok();

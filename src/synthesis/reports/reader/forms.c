@@ -50,8 +50,7 @@ static struct evd_outcome read_form(struct evd_call *call, const struct evd_repo
     if (code == EVD_SIZE_LIMIT_EXCEEDED)
         return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_EXPORT_COLUMNS, "questions and options in an export");
     if (code != EVD_OK || form->definition != NULL) return evd_outcome_of(code);
-    return (struct evd_outcome){.code = EVD_NOT_FOUND,
-                                .detail = EVD_TEXT("The form had not been published at the time of this export.")};
+    return evd_not_found("The form had not been published at the time of this export.");
 }
 
 struct evd_outcome evd_report_forms_read(struct evd_call *call, struct evd_report *report) {

@@ -30,7 +30,7 @@ struct evd_report_methods {
     struct evd_report *report;
     struct evd_decision_copy *decisions;
     struct evd_uuid_map counters;
-    struct evd_buffer *extracted;  /* by form: the ids of its studies that have gold */
+    struct evd_uuids *extracted;   /* by form: the ids of its studies that have gold */
     struct evd_uuid_map contacted; /* the studies with a logged contact */
     struct evd_uuid_map exposed;   /* by session: the first version for which its client declared an exposure */
 };
@@ -84,13 +84,12 @@ struct evd_report_methods *evd_report_methods_new(struct evd_call *call, struct 
     }
     methods->form_count = report->form_count;
     methods->forms = EVD_NEW_ARRAY(arena, struct evd_methods_form, report->form_count);
-    draft->extracted = EVD_NEW_ARRAY(arena, struct evd_buffer, report->form_count);
+    draft->extracted = EVD_NEW_ARRAY(arena, struct evd_uuids, report->form_count);
     for (size_t i = 0; i < report->form_count; i++) {
         const struct evd_result_form *results = &report->forms[i].results;
         const int64_t newest_seq = evd_definition_version(results->definition)->seq;
         methods->forms[i] = (struct evd_methods_form){.results = results, .newest_seq = newest_seq};
         methods->forms[i].late_items = EVD_NEW_ARRAY(arena, struct evd_late_items, (size_t)newest_seq + 1);
-        evd_buffer_init(&draft->extracted[i], arena, EVD_KIB);
     }
     return draft;
 }
@@ -161,7 +160,7 @@ static void add_to_forms(struct evd_report_methods *draft, evd_uuid study, const
         if (evd_uuid_map_get(&report->forms[i].gold, study) == NULL)
             form->unfinished++;
         else
-            evd_buffer_add(&draft->extracted[i], &study, sizeof study);
+            *EVD_LIST_APPEND(report->totals, draft->extracted[i]) = study;
     }
 }
 
@@ -482,12 +481,12 @@ static void read_late_labels(struct evd_call *call, const struct evd_protocol *p
 
 static void add_extractions(struct evd_call *call, const struct evd_report_methods *draft, size_t form) {
     struct evd_methods_form *counts = &draft->report->methods.forms[form];
-    evd_uuid *studies = (evd_uuid *)draft->extracted[form].bytes;
+    evd_uuid *studies = draft->extracted[form].items;
     const struct evd_form *head = NULL;
     if (counts->newest_seq > 1) EVD_WANT(call, FORM, counts->results->id, &head);
     evd_reader_fetch(call);
     const struct evd_form_history history = evd_form_history_read(call, head);
-    for (size_t done = 0, count = draft->extracted[form].size_bytes / sizeof *studies; done < count;) {
+    for (size_t done = 0, count = draft->extracted[form].count; done < count;) {
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
         done +=
             add_gold(call, draft, form, history, (struct evd_uuids){.items = studies + done, .count = count - done});

@@ -13,17 +13,15 @@
 
 enum { EXPECTED_STUDIES = 1024 };
 
-static void add_rows(const struct evd_meta_result *meta, struct evd_uuid_map *seen, struct evd_buffer *ids) {
+static void add_rows(const struct evd_meta_result *meta, struct evd_uuid_map *seen, struct evd_uuids *ids) {
     for (size_t i = 0; i < meta->row_count; i++) {
         const struct evd_meta_row_result *row = &meta->row_results[i];
         const struct evd_meta_fit *subtotal = meta->subgroup_count > 0 ? &meta->subgroups[row->subgroup].fit : NULL;
         const evd_uuid study = meta->rows[i].study_id;
         bool is_pooled = (meta->overall.status == EVD_META_FITTED && meta->overall.study_count > 1) ||
                          (subtotal != NULL && subtotal->status == EVD_META_FITTED && subtotal->study_count > 1);
-        if (!is_pooled || row->effect.estimability != EVD_META_ESTIMABLE || evd_uuid_map_get(seen, study) != NULL)
-            continue;
-        evd_uuid_map_put(seen, study, seen);
-        evd_buffer_add(ids, &study, sizeof study);
+        if (is_pooled && row->effect.estimability == EVD_META_ESTIMABLE && evd_uuid_map_add(seen, study))
+            *EVD_LIST_APPEND(seen->arena, *ids) = study;
     }
 }
 
@@ -32,10 +30,8 @@ void evd_report_account(const struct evd_report *report, size_t at, const struct
     struct evd_report_analyses *analyses = report->analyses;
     assert(at <= analyses->accounted_count);
     if (at < analyses->accounted_count) return;
-    if (analyses->accounted_count++ == 0) {
-        evd_uuid_map_init(&analyses->is_pooled, report->totals, EXPECTED_STUDIES);
-        evd_buffer_init(&analyses->pooled, report->totals, EVD_KIB);
-    }
+    if (analyses->accounted_count++ == 0) evd_uuid_map_init(&analyses->is_pooled, report->totals, EXPECTED_STUDIES);
+
     add_rows(&pooling->meta, &analyses->is_pooled, &analyses->pooled);
     if ((report->request.parts & EVD_REPORT_FINAL_RESULTS) != 0)
         evd_final_results_account(&analyses->finals, at, pooling, analyses->plan, &analyses->data, scratch);
@@ -59,8 +55,7 @@ static struct evd_pooled_studies pooled_of(struct evd_call *call, const struct e
     if (analyses->count == 0 || evd_review_data_refuse(&analyses->data, scratch).code != EVD_OK)
         return (struct evd_pooled_studies){0};
     evd_report_account_rest(report, scratch);
-    return (struct evd_pooled_studies){
-        .is_known = true, .ids = {(evd_uuid *)analyses->pooled.bytes, analyses->pooled.size_bytes / sizeof(evd_uuid)}};
+    return (struct evd_pooled_studies){.is_known = true, .ids = analyses->pooled};
 }
 
 /* The ids, and then a nil one if they are known. So it is never empty, which would be a miss of the cache. */

@@ -48,6 +48,7 @@
  */
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/reports/stored/protocol.h"
 #include "evidenced/workflow/flow_cache.h"
 #include "evidenced/workflow/flow_profiles.h"
@@ -62,7 +63,7 @@
 
 #include <assert.h>
 
-enum { EXPECTED_LABELS = 32768, FIRST_LABELS = 64 };
+enum { EXPECTED_LABELS = 32768 };
 
 struct walk {
     struct evd_call *call;
@@ -82,14 +83,8 @@ static bool is_given(const struct evd_call *call, const struct evd_parameter *pa
 }
 
 void evd_study_labels_add(struct evd_study_labels *labels, struct evd_labelled_study study, struct evd_arena *arena) {
-    if (labels->count == labels->capacity) {
-        labels->capacity = labels->count == 0 ? FIRST_LABELS : 2 * labels->count;
-        struct evd_labelled_study *items = EVD_NEW_ARRAY(arena, struct evd_labelled_study, labels->capacity);
-        if (labels->count > 0) memcpy(items, labels->items, labels->count * sizeof *items);
-        labels->items = items;
-    }
     study.label = evd_text_copy(arena, study.label);
-    labels->items[labels->count++] = study;
+    *EVD_LIST_APPEND(arena, *labels) = study;
 }
 
 /* Studies. */
@@ -333,4 +328,14 @@ struct evd_outcome evd_report_visit(struct evd_call *call, const struct evd_repo
     if (visit.checks != NULL) evd_form_checks_finish(&visit.checks->results, report->analyses->plan);
     evd_reader_scope_end(call, &whole);
     return batch.outcome;
+}
+
+struct evd_outcome evd_report_visit_needed(struct evd_call *call, const struct evd_report *report) {
+    struct evd_outcome outcome = evd_ok();
+    for (size_t i = 0; outcome.code == EVD_OK && i < report->form_count; i++) {
+        const struct evd_report_form *form = &report->forms[i];
+        if (evd_report_analyses_need(report, &form->results) || evd_report_syntheses_need(report, form->results.id))
+            outcome = evd_report_visit(call, report, form, (struct evd_study_visitor){0});
+    }
+    return outcome;
 }

@@ -51,7 +51,7 @@ struct evd_report_request {
 
 struct evd_study_labels {
     struct evd_labelled_study *items;
-    size_t count, capacity;
+    size_t count;
 };
 
 struct evd_report_gold {
@@ -123,6 +123,9 @@ struct evd_study_visitor {
  * NULL. */
 struct evd_outcome evd_report_visit(struct evd_call *call, const struct evd_report *report,
                                     const struct evd_report_form *form, struct evd_study_visitor visitor);
+
+/** The same without a visitor, for the forms that the analyses or syntheses read. */
+struct evd_outcome evd_report_visit_needed(struct evd_call *call, const struct evd_report *report);
 
 /** After every form was visited: the findings, with their studies and acceptances, for this attempt. Fetches. */
 struct evd_review_checks evd_report_findings(struct evd_call *call, const struct evd_report *report);

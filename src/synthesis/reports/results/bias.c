@@ -1,4 +1,5 @@
 /* The appraisal of the studies: its table, the variant that robvis reads, and two figures. */
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/formats/figures/bias_write.h"
 #include "evidenced/synthesis/formats/figures/figure_pages.h"
 #include "synthesis/reports/results/results.h"
@@ -117,17 +118,11 @@ static void gather_rows(struct evd_results_page *page, const struct evd_result_s
     struct evd_results *results = page->results;
     struct evd_bias_row *rows = NULL;
     size_t count = rows_of(page, study, &rows);
-    if (results->figure_count + count > results->figure_capacity) {
-        results->figure_capacity = 2 * (results->figure_count + count);
-        struct evd_bias_row *larger =
-            EVD_NEW_ARRAY(page->results->arena, struct evd_bias_row, results->figure_capacity);
-        if (results->figure_count > 0) memcpy(larger, results->figure_rows, results->figure_count * sizeof *larger);
-        results->figure_rows = larger;
-    }
     for (size_t i = 0; i < count; i++) {
         const struct evd_bias_tool *tool = &page->form->bias.tools[rows[i].tool];
         const struct evd_text name = evd_text_copy(results->arena, evd_text_cut(rows[i].name, EVD_LIMIT_NAME_BYTES));
-        results->figure_rows[results->figure_count++] = evd_bias_row_copy(tool, &rows[i], name, results->arena);
+        *EVD_ARRAY_APPEND(results->arena, results->figure_rows, results->figure_count) =
+            evd_bias_row_copy(tool, &rows[i], name, results->arena);
         results->figure_judgements += tool->count;
     }
 }

@@ -5,19 +5,16 @@
 
 enum { MOST_FIGURE_JUDGEMENTS = 50000 };
 
-static struct evd_outcome not_found(const char *detail) {
-    return (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = evd_text_from(detail)};
-}
-
 struct evd_outcome evd_results_begin(struct evd_results *results, struct evd_arena *scratch) {
     const struct evd_result_format *format = results->format;
     const struct evd_result_form *form = results->form;
     if (format->needs_effects && !form->effects.has_results)
-        return not_found("No question of this form measures events or a mean, or another result. Set what its "
-                         "questions measure, and publish it again.");
+        return evd_not_found("No question of this form measures events or a mean, or another result. Set what its "
+                             "questions measure, and publish it again.");
     if (format->needs_judgements && form->bias.count == 0)
-        return not_found("No question of this form is a risk-of-bias judgement. Set what its questions measure, and "
-                         "publish it again.");
+        return evd_not_found(
+            "No question of this form is a risk-of-bias judgement. Set what its questions measure, and "
+            "publish it again.");
     if (format->needs_columns && !evd_result_columns(&form->dataset, form->definition, &results->columns))
         return evd_size_exceeded(scratch, EVD_LIMIT_EXPORT_COLUMNS, "columns in an export");
     return evd_ok();

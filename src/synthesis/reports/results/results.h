@@ -17,7 +17,7 @@ struct evd_results {
     struct evd_result_columns columns;
     struct evd_spellings spellings;
     struct evd_bias_row *figure_rows;
-    size_t figure_count, figure_capacity, figure_judgements;
+    size_t figure_count, figure_judgements;
     size_t rows_written; /* of the study that did not fit in the last piece */
     bool has_header;
     bool is_for_journal;           /* of a figure */

@@ -12,15 +12,12 @@ static void results_header(struct evd_results_page *page) {
         evd_sheet_text(&page->writer, evd_result_figure_column(&page->results->columns, page->arena));
 }
 
-static void add_name(struct evd_buffer *names, struct evd_text name) {
-    evd_buffer_print(names, "%s" EVD_TEXT_FMT, names->size_bytes > 0 ? "; " : "", EVD_TEXT_ARG(name));
-}
-
 static void add_marked_numbers(struct evd_buffer *names, struct evd_quotes quotes,
                                const struct evd_answer_point *point) {
     if (evd_quotes_read_figures(quotes, evd_point_average(point)).is_marked)
-        add_name(names, EVD_TEXT("series_average"));
-    if (evd_quotes_read_figures(quotes, evd_point_error(point)).is_marked) add_name(names, EVD_TEXT("series_error"));
+        evd_buffer_add_item(names, "; ", EVD_TEXT("series_average"));
+    if (evd_quotes_read_figures(quotes, evd_point_error(point)).is_marked)
+        evd_buffer_add_item(names, "; ", EVD_TEXT("series_error"));
 }
 
 /* `series` and `point` are NULL for the element's own row. */
@@ -50,7 +47,7 @@ static void write_row(struct evd_results_page *page, const struct evd_result_stu
         struct evd_result_cell cell =
             evd_result_cell(&study->elements, element, &page->results->columns.items[i], page->arena);
         (cell.is_number ? evd_sheet_number : evd_sheet_text)(writer, cell.text);
-        if (cell.is_from_figure) add_name(&from_figure, page->results->columns.items[i].name);
+        if (cell.is_from_figure) evd_buffer_add_item(&from_figure, "; ", page->results->columns.items[i].name);
     }
     if (page->form->has_figures) evd_sheet_text(writer, evd_buffer_text(&from_figure));
     evd_sheet_end_row(writer);

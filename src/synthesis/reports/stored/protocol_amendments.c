@@ -8,6 +8,7 @@
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/amendments/net_changes.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/identity/plan.h"
@@ -23,7 +24,8 @@ static const struct evd_analysis_plan no_plan;
 
 struct changes {
     struct evd_protocol_reading *reading;
-    struct evd_buffer found; /* struct evd_plan_edit */
+    struct evd_plan_edit *edits;
+    size_t edit_count;
     unsigned stated;
     struct evd_review_scope scope; /* the latest that was stated */
     evd_stamp planned;
@@ -32,11 +34,6 @@ struct changes {
     struct evd_question_names names;         /* of those, and of the others whose questions an analysis names */
     struct evd_uuid_map began;               /* evd_stamp of the earliest work found, by profile or form; nil: by any */
 };
-
-static struct evd_plan_edit *edits_of(const struct changes *changes, size_t *ret_count) {
-    *ret_count = changes->found.size_bytes / sizeof(struct evd_plan_edit);
-    return (struct evd_plan_edit *)changes->found.bytes;
-}
 
 /* The histories. */
 
@@ -118,7 +115,7 @@ static void add_edit(struct changes *changes, const struct source *source, struc
     if (change.amendment.summary.size_bytes == 0) return;
     const struct evd_plan_edit edit = {.change = kept(changes, change),
                                        .source = evd_arena_copy(changes->reading->kept, source, sizeof *source)};
-    evd_buffer_add(&changes->found, &edit, sizeof edit);
+    *EVD_ARRAY_APPEND(changes->reading->kept, changes->edits, changes->edit_count) = edit;
 }
 
 /* The versions of a form that has several were read before. */
@@ -253,9 +250,8 @@ static bool was_updated(const struct evd_update_history *updates, evd_uuid versi
 static void read_periods(struct changes *changes) {
     struct evd_protocol_reading *reading = changes->reading;
     const struct evd_update_history *updates;
-    size_t count;
-    struct evd_plan_edit *edits = edits_of(changes, &count);
-    if (count == 0) return;
+    struct evd_plan_edit *edits = changes->edits;
+    if (changes->edit_count == 0) return;
     EVD_WANT(reading->call, UPDATE_HISTORY, reading->call->ids.project, &updates);
     evd_reader_fetch(reading->call);
     size_t version_count = 0;
@@ -265,7 +261,7 @@ static void read_periods(struct changes *changes) {
             if (version->flow == NULL || version->base.stamp > reading->cut) continue;
             if (version->files.count == 0 && !was_updated(updates, version->base.id, reading->cut)) continue;
             const bool is_as_imported = changes->origin != NULL && version->flow->as_of == changes->origin->imported_at;
-            for (size_t at = 0; at < count; at++) {
+            for (size_t at = 0; at < changes->edit_count; at++) {
                 const bool precedes = evd_version_cut(version) < edits[at].change.amendment.stamp;
                 edits[at].period += precedes;
                 edits[at].follows_own_version |= precedes && !is_as_imported;
@@ -291,10 +287,8 @@ static void note_work(struct changes *changes, evd_uuid scope, evd_stamp stamp) 
 /* Could earlier work than was found so far alter the verdict on a change? `kinds` has a bit for each kind to look at.
  */
 static bool is_undecided(const struct changes *changes, unsigned kinds) {
-    size_t count;
-    const struct evd_plan_edit *edits = edits_of(changes, &count);
-    for (size_t i = 0; i < count; i++) {
-        const struct evd_protocol_change *change = &edits[i].change;
+    for (size_t i = 0; i < changes->edit_count; i++) {
+        const struct evd_protocol_change *change = &changes->edits[i].change;
         if ((kinds & 1U << change->amendment.kind.value) == 0) continue;
         if (began_in(changes, change->scope) >= change->amendment.stamp) return true;
     }
@@ -403,8 +397,8 @@ static void read_changes(struct changes *changes) {
 
 static struct evd_net_changes net_changes_of(struct changes *changes) {
     struct evd_protocol_reading *reading = changes->reading;
-    struct evd_plan_history history = {.compare = compare_ends, .self = changes};
-    history.edits = edits_of(changes, &history.edit_count);
+    struct evd_plan_history history = {
+        .edits = changes->edits, .edit_count = changes->edit_count, .compare = compare_ends, .self = changes};
     for (size_t i = 0; i < history.edit_count; i++) {
         struct evd_plan_edit *edit = &history.edits[i];
         const struct evd_protocol_entry *explained = evd_uuid_map_get(&reading->entries, edit->change.amendment.id);
@@ -419,7 +413,6 @@ static struct evd_net_changes net_changes_of(struct changes *changes) {
 
 void evd_protocol_read_amendments(struct evd_protocol_reading *reading) {
     struct changes changes = {.reading = reading, .planned = UINT64_MAX};
-    evd_buffer_init(&changes.found, reading->kept, EVD_KIB);
     evd_uuid_map_init(&changes.began, reading->kept, EXPECTED_SCOPES);
     evd_question_names_init(&changes.names, reading->kept);
     read_changes(&changes);

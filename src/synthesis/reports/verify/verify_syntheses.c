@@ -4,6 +4,7 @@
 #include "evidenced/synthesis/reports/counts_themes_outside/check.h"
 #include "evidenced/synthesis/reports/stored/synthesis_set.h"
 #include "evidenced/synthesis/reports/verify/parts.h"
+#include "evidenced/workflow/batch.h"
 #include "synthesis/reports/verify/verify_outside.h"
 #include "verify/verify.h"
 
@@ -19,17 +20,12 @@ struct sets {
 /* The limit on uploads bounds this read. */
 static void count_figures(struct evd_call *call, struct sets *read) {
     const struct evd_scan scan = {.all_of = EVD_IN_OUTSIDE_FIGURE, .limit = BATCH_FIGURES};
-    struct evd_walk walk = {0};
-    for (size_t count = scan.limit; count == scan.limit;) {
-        const struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        const struct evd_outside_figure *const *figures;
-        count = evd_walk_read(call, &walk, scan, &figures);
-        for (size_t i = 0; i < count; i++)
-            read->figures_bytes += (int64_t)figures[i]->bytes.size_bytes;
-        read->figure_count += (int64_t)count;
-        if (count > 0) evd_walk_pass(&walk, &scan, figures[count - 1]);
-        evd_reader_scope_end(call, &scope);
-    }
+    for (struct evd_batch batch = {.scan = scan}; evd_batch_next(call, &batch);)
+        for (size_t i = 0; i < batch.count; i++) {
+            const struct evd_outside_figure *figure = batch.records[i];
+            read->figure_count++;
+            read->figures_bytes += (int64_t)figure->bytes.size_bytes;
+        }
 }
 
 static void syntheses_read(struct evd_call *call, struct evd_verification *verification) {

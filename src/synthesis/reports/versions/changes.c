@@ -133,25 +133,23 @@ static struct evd_record_fate fate_of(const struct comparison *comparison, const
     return fate;
 }
 
-static void want_fate(struct comparison *comparison, evd_uuid id, struct evd_buffer *wanted) {
+static void want_fate(struct comparison *comparison, evd_uuid id, struct evd_uuids *wanted) {
     const struct evd_record_fate fate = {.study = id};
     if (evd_uuid_map_get(&comparison->fates, id) != NULL) return;
     evd_uuid_map_put(&comparison->fates, id, evd_arena_copy(comparison->arena, &fate, sizeof fate));
-    evd_buffer_add(wanted, &id, sizeof id);
+    *EVD_LIST_APPEND(comparison->arena, *wanted) = id;
 }
 
 static void read_fates(struct comparison *comparison) {
     struct evd_call *call = comparison->call;
     const struct side *before = &comparison->before;
-    struct evd_buffer wanted;
-    evd_buffer_init(&wanted, comparison->arena, EVD_KIB);
+    struct evd_uuids ids = {0};
     evd_uuid_map_init(&comparison->fates, comparison->arena, before->summary.studies.count + 1);
     for (size_t i = 0; i < before->summary.studies.count; i++)
-        want_fate(comparison, before->summary.studies.items[i].id, &wanted);
+        want_fate(comparison, before->summary.studies.items[i].id, &ids);
     for (const struct evd_form_data *form = before->state.data->forms; form != NULL; form = form->next)
         for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
-            want_fate(comparison, study->id, &wanted);
-    const struct evd_uuids ids = {(evd_uuid *)wanted.bytes, wanted.size_bytes / sizeof(evd_uuid)};
+            want_fate(comparison, study->id, &ids);
     for (size_t first = 0; first < ids.count; first += EVD_BATCH_RECORDS) {
         const struct evd_study *studies[EVD_BATCH_RECORDS] = {0};
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
@@ -283,7 +281,6 @@ static void changes_read(struct evd_call *call, const struct evd_export_stream *
     struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
     struct comparison comparison;
     struct evd_review_changes *changes = NULL;
-    struct evd_buffer out;
     (void)stream;
     file->outcome = read_requested(call, &comparison, &changes);
     if (file->outcome.code != EVD_OK) return;
@@ -293,9 +290,7 @@ static void changes_read(struct evd_call *call, const struct evd_export_stream *
         if (change->steps.count > 0)
             change->picture = picture_of(changes, change, &comparison.formats[i], evd_call_arena(call));
     }
-    evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
-    evd_json_write(&evd_type_review_changes, changes, &out);
-    file->content = evd_buffer_text(&out);
+    file->content = evd_json_text(&evd_type_review_changes, changes, evd_call_arena(call));
 }
 
 static void steps_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -310,9 +305,7 @@ static void steps_read(struct evd_call *call, const struct evd_export_stream *st
         if (evd_uuid_equal(changes->analyses.items[i].analysis, call->ids.analysis))
             file->content =
                 picture_of(changes, &changes->analyses.items[i], &comparison.formats[i], evd_call_arena(call));
-    if (file->content.size_bytes == 0)
-        file->outcome = (struct evd_outcome){.code = EVD_NOT_FOUND,
-                                             .detail = EVD_TEXT("The review had no such analysis at either time.")};
+    if (file->content.size_bytes == 0) file->outcome = evd_not_found("The review had no such analysis at either time.");
 }
 
 const struct evd_export_source evd_source_changes = EVD_WHOLE_FILE_SOURCE(changes_read),

@@ -253,9 +253,7 @@ static struct evd_outcome file_of(struct evd_call *call, const struct evd_flow_r
                                   bool may_recompute, struct evd_text *ret_content) {
     const struct evd_version_file *file = evd_version_file_find(version, name);
     if (file == NULL && may_recompute) return recompute(call, version, ret_content);
-    if (file == NULL)
-        return (struct evd_outcome){
-            .code = EVD_NOT_FOUND, .detail = EVD_TEXT("This version is a frozen PRISMA report, without a manuscript.")};
+    if (file == NULL) return evd_not_found("This version is a frozen PRISMA report, without a manuscript.");
     if (evd_version_is_hidden(call, version)) return evd_version_blinded();
     return evd_version_file_read(call, version, file, ret_content) ? evd_ok() : evd_outcome_of(EVD_STORE_IS_CORRUPT);
 }

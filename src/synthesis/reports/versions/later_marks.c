@@ -17,23 +17,11 @@ struct marking {
     struct evd_call *call;
     struct evd_arena *arena; /* outlasts the reader's scopes */
     evd_stamp cut;
-    struct evd_buffer reports;            /* of struct evd_version_study */
-    size_t listed_count;                  /* the first reports, which the content has */
-    struct evd_buffer retracted, doubted; /* the ids of the reports that are marked today */
+    struct evd_version_study *reports; /* adding one may move them */
+    size_t report_count;
+    size_t listed_count;                 /* the first reports, which the content has */
+    struct evd_uuids retracted, doubted; /* the ids of the reports that are marked today */
 };
-
-static size_t report_count(const struct marking *marking) {
-    return marking->reports.size_bytes / sizeof(struct evd_version_study);
-}
-
-/* Valid until a report is added. */
-static struct evd_version_study *report_at(const struct marking *marking, size_t at) {
-    return (struct evd_version_study *)marking->reports.bytes + at;
-}
-
-static struct evd_uuids ids_in(const struct evd_buffer *buffer) {
-    return (struct evd_uuids){(evd_uuid *)buffer->bytes, buffer->size_bytes / sizeof(evd_uuid)};
-}
 
 /* Marks. */
 
@@ -41,35 +29,34 @@ static void list_reports(struct marking *marking, const struct evd_version_conte
     struct evd_uuid_map listed;
     evd_uuid_map_init(&listed, marking->arena, content->studies.count + 1);
     for (size_t i = 0; i < content->studies.count; i++) {
-        evd_buffer_add(&marking->reports, &content->studies.items[i], sizeof *content->studies.items);
+        *EVD_ARRAY_APPEND(marking->arena, marking->reports, marking->report_count) = content->studies.items[i];
         evd_uuid_map_put(&listed, content->studies.items[i].id, marking);
     }
     for (size_t i = 0; i < content->analyses.count; i++)
         for (size_t at = 0; at < content->analyses.items[i].studies.count; at++) {
             const struct evd_analysis_study *study = &content->analyses.items[i].studies.items[at];
-            if (study->reason.size_bytes > 0 || evd_uuid_map_get(&listed, study->id) != NULL) continue;
-            const struct evd_version_study report = {.id = study->id, .label = study->label};
-            evd_buffer_add(&marking->reports, &report, sizeof report);
-            evd_uuid_map_put(&listed, study->id, marking);
+            if (study->reason.size_bytes > 0 || !evd_uuid_map_add(&listed, study->id)) continue;
+            *EVD_ARRAY_APPEND(marking->arena, marking->reports, marking->report_count) =
+                (struct evd_version_study){.id = study->id, .label = study->label};
         }
 }
 
 /* Of a report that the content lacks. The further reports of its study join the list. */
 static void describe(struct marking *marking, size_t at, const struct evd_study *record) {
     const struct evd_retraction_status then = evd_retraction_status_at(record, evd_stamp_ms(marking->cut));
-    struct evd_version_study *report = report_at(marking, at);
+    struct evd_version_study *report = &marking->reports[at];
     report->title = evd_text_copy(marking->arena, record->title);
     report->doi = evd_text_copy(marking->arena, evd_doi_repaired(record->doi, evd_call_arena(marking->call)));
     report->is_retracted = then.is_retracted;
     report->has_concern = then.has_concern;
     struct evd_version_study further = {.label = report->label, .main_report = report->id};
-    for (size_t i = 0; evd_uuid_is_nil(report_at(marking, at)->main_report) && i < record->linked_reports.count; i++) {
+    for (size_t i = 0; evd_uuid_is_nil(marking->reports[at].main_report) && i < record->linked_reports.count; i++) {
         const struct evd_study *linked;
         further.id = record->linked_reports.items[i];
         EVD_WANT(marking->call, STUDY, further.id, &linked);
         evd_reader_fetch(marking->call);
         if (linked != NULL && evd_uuid_equal(evd_link_main_at(linked, marking->cut), further.main_report))
-            evd_buffer_add(&marking->reports, &further, sizeof further);
+            *EVD_ARRAY_APPEND(marking->arena, marking->reports, marking->report_count) = further;
     }
 }
 
@@ -77,19 +64,19 @@ static void mark(struct marking *marking, const struct evd_study *record) {
     const struct evd_study *primary = evd_study_primary_read(marking->call, record);
     if (primary == NULL) return;
     if (evd_study_is_retracted(primary) || evd_is_retracted_duplicate(record, primary, evd_call_arena(marking->call)))
-        evd_buffer_add(&marking->retracted, &record->base.id, sizeof(evd_uuid));
-    if (primary->concern.size_bytes > 0) evd_buffer_add(&marking->doubted, &record->base.id, sizeof(evd_uuid));
+        *EVD_LIST_APPEND(marking->arena, marking->retracted) = record->base.id;
+    if (primary->concern.size_bytes > 0) *EVD_LIST_APPEND(marking->arena, marking->doubted) = record->base.id;
 }
 
 static void read_marks(struct marking *marking) {
     struct evd_call *call = marking->call;
-    if (report_count(marking) > EVD_BATCH_RECORDS) evd_reader_begin_long(call);
-    for (size_t first = 0; first < report_count(marking);) {
-        const size_t left = report_count(marking) - first, count = left < EVD_BATCH_RECORDS ? left : EVD_BATCH_RECORDS;
+    if (marking->report_count > EVD_BATCH_RECORDS) evd_reader_begin_long(call);
+    for (size_t first = 0; first < marking->report_count;) {
+        const size_t left = marking->report_count - first, count = left < EVD_BATCH_RECORDS ? left : EVD_BATCH_RECORDS;
         const struct evd_study *records[EVD_BATCH_RECORDS] = {0};
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
         for (size_t i = 0; i < count; i++)
-            EVD_WANT(call, STUDY, report_at(marking, first + i)->id, &records[i]);
+            EVD_WANT(call, STUDY, marking->reports[first + i].id, &records[i]);
         evd_reader_fetch(call);
         for (size_t i = 0; i < count; i++, first++) {
             if (records[i] == NULL) continue;
@@ -104,10 +91,10 @@ static void read_marks(struct marking *marking) {
 
 /* The studies that the page marks as retracted. */
 static struct evd_uuids retracted_studies(const struct marking *marking) {
-    struct evd_uuids studies = {.items = EVD_NEW_ARRAY(marking->arena, evd_uuid, report_count(marking))};
-    for (size_t i = 0; i < report_count(marking); i++) {
-        const struct evd_version_study *report = report_at(marking, i);
-        if (report->is_retracted || evd_uuids_contain(ids_in(&marking->retracted), report->id))
+    struct evd_uuids studies = {.items = EVD_NEW_ARRAY(marking->arena, evd_uuid, marking->report_count)};
+    for (size_t i = 0; i < marking->report_count; i++) {
+        const struct evd_version_study *report = &marking->reports[i];
+        if (report->is_retracted || evd_uuids_contain(marking->retracted, report->id))
             studies.items[studies.count++] = evd_uuid_is_nil(report->main_report) ? report->id : report->main_report;
     }
     return studies;
@@ -164,14 +151,11 @@ struct evd_outcome evd_later_marks_read(struct evd_call *call, struct evd_versio
                               .listed_count = content->studies.count};
     evd_arena_reset(marking.arena);
     marking.arena->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
-    evd_buffer_init(&marking.reports, marking.arena, EVD_KIB);
-    evd_buffer_init(&marking.retracted, marking.arena, EVD_KIB);
-    evd_buffer_init(&marking.doubted, marking.arena, EVD_KIB);
     list_reports(&marking, content);
     read_marks(&marking);
-    content->studies.items = report_at(&marking, 0);
-    content->studies.count = report_count(&marking);
-    page->retracted_now = ids_in(&marking.retracted);
-    page->doubted_now = ids_in(&marking.doubted);
+    content->studies.items = marking.reports;
+    content->studies.count = marking.report_count;
+    page->retracted_now = marking.retracted;
+    page->doubted_now = marking.doubted;
     return add_results_without(&marking, content);
 }

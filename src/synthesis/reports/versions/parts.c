@@ -78,10 +78,6 @@ static struct evd_uuid_map labels_of(const struct evd_report *report, size_t exp
     return labels;
 }
 
-static struct evd_text copied(struct evd_text text, struct evd_arena *arena) {
-    return text.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_copy(arena, text);
-}
-
 static struct evd_version_study study_of(const struct evd_study *study, evd_stamp stamp, int64_t marks_ms,
                                          const struct evd_uuid_map *labels, struct evd_arena *arena) {
     const evd_uuid main = evd_link_main_at(study, stamp);
@@ -89,8 +85,8 @@ static struct evd_version_study study_of(const struct evd_study *study, evd_stam
     const struct evd_text label = labelled != NULL ? labelled->label : evd_study_label(study, arena);
     return (struct evd_version_study){.id = study->base.id,
                                       .label = evd_text_copy(arena, evd_text_cut(label, EVD_LIMIT_RESULT_NAME_BYTES)),
-                                      .title = copied(study->title, arena),
-                                      .doi = copied(evd_doi_repaired(study->doi, arena), arena),
+                                      .title = evd_text_copy_if_any(arena, study->title),
+                                      .doi = evd_text_copy_if_any(arena, evd_doi_repaired(study->doi, arena)),
                                       .main_report = main,
                                       .is_retracted = evd_study_was_retracted(study, marks_ms),
                                       .has_concern = study->concern.size_bytes > 0};

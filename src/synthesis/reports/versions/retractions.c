@@ -202,7 +202,7 @@ static void add_impacts(struct evd_call *call, struct listing *listing) {
 static void retractions_read(struct evd_call *call, const struct evd_export_stream *stream) {
     (void)stream;
     evd_reader_begin_long(call);
-    struct listing *listing = EVD_CALL_STATE(call, listing);
+    struct listing *listing = EVD_NEW(evd_call_arena(call), struct listing);
     const struct evd_retraction_coverage coverage = evd_retraction_coverage_read(call, call->cut.stamp);
     const struct evd_retraction_check *check = coverage.check;
     if (check != NULL && coverage.ended_at == 0) {
@@ -215,19 +215,8 @@ static void retractions_read(struct evd_call *call, const struct evd_export_stre
     }
     read_marked(call, listing);
     if (listing->outcome.code == EVD_OK) add_impacts(call, listing);
-    call->state = listing;
+    *EVD_CALL_STATE(call, evd_whole_file) = (struct evd_whole_file){
+        .outcome = listing->outcome, .type = &evd_type_project_retractions, .view = &listing->view};
 }
 
-static struct evd_outcome retractions_refuse(struct evd_call *call, struct evd_export_stream *stream) {
-    (void)stream;
-    return ((const struct listing *)call->state)->outcome;
-}
-
-static bool retractions_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
-    (void)stream;
-    evd_json_write(&evd_type_project_retractions, &((const struct listing *)call->state)->view, out);
-    return false;
-}
-
-const struct evd_export_source evd_source_retractions = {
-    .read = retractions_read, .refuse = retractions_refuse, .write = retractions_write, .is_report = true};
+const struct evd_export_source evd_source_retractions = EVD_WHOLE_FILE_SOURCE(retractions_read);
