@@ -63,20 +63,26 @@ struct evd_text evd_text_copy_if_any(struct evd_arena *arena, struct evd_text te
     return text.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_copy(arena, text);
 }
 
-struct evd_text evd_text_print(struct evd_arena *arena, const char *format, ...) {
+struct evd_text evd_text_vprint(struct evd_arena *arena, const char *format, va_list arguments) {
     char scratch[128]; /* most texts fit, and are formatted once */
-    va_list arguments;
-    va_start(arguments, format);
-    int size = vsnprintf(scratch, sizeof scratch, format, arguments);
-    va_end(arguments);
+    va_list first;
+    va_copy(first, arguments);
+    int size = vsnprintf(scratch, sizeof scratch, format, first);
+    va_end(first);
     if (size < 0) abort(); /* only a wrong format does this */
     size_t size_bytes = (size_t)size;
     if (size_bytes < sizeof scratch) return evd_text_copy(arena, (struct evd_text){scratch, size_bytes});
     char *bytes = evd_arena_alloc(arena, size_bytes + 1);
-    va_start(arguments, format);
     (void)vsnprintf(bytes, size_bytes + 1, format, arguments);
-    va_end(arguments);
     return (struct evd_text){bytes, size_bytes};
+}
+
+struct evd_text evd_text_print(struct evd_arena *arena, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    const struct evd_text text = evd_text_vprint(arena, format, arguments);
+    va_end(arguments);
+    return text;
 }
 
 /* The number of bytes of the sequence that starts with `first` and the range its second byte must be in (RFC 3629 §4).

@@ -4,6 +4,7 @@
 #ifndef EVIDENCED_BASE_TEXT_H
 #define EVIDENCED_BASE_TEXT_H
 
+#include <stdarg.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -46,6 +47,8 @@ struct evd_text evd_text_copy_if_any(struct evd_arena *arena, struct evd_text te
 
 /** Formatted into the arena, as printf does, NUL behind it. */
 struct evd_text evd_text_print(struct evd_arena *arena, const char *format, ...) __attribute__((format(printf, 2, 3)));
+struct evd_text evd_text_vprint(struct evd_arena *arena, const char *format, va_list arguments)
+    __attribute__((format(printf, 2, 0)));
 
 /** Is it well-formed UTF-8 (no overlong forms, no surrogates, nothing above U+10FFFF)? */
 bool evd_text_is_utf8(struct evd_text text);
