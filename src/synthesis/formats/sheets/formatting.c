@@ -34,27 +34,21 @@ struct doubt {
 };
 
 static bool is_left_out(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, struct doubt doubt) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("keep"), EVD_TEXT_INIT("Read them like the others")},
-                                                   {EVD_TEXT_INIT("skip"), EVD_TEXT_INIT("Leave them out")}};
+    static struct evd_imported_option options[] = {OPTION("keep", "Read them like the others"),
+                                                   OPTION("skip", "Leave them out")};
     const struct evd_sheet_row *first = NULL;
     size_t count = 0;
     for (size_t at = sheet->first_data_row; at < sheet->row_count; at++)
         if (doubt.concerns(&sheet->rows[at]) && count++ == 0) first = &sheet->rows[at];
     if (count == 0) return false;
-    const struct evd_text where = evd_sheet_where(reader, sheet, first, NULL);
     const struct evd_text more =
         count == 1 ? EVD_TEXT("") : evd_text_print(reader->arena, " Further such rows: %zu.", count - 1);
-    const struct evd_imported_question question = {
-        .id = evd_sheet_question_id(reader, doubt.topic, sheet->name),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena, EVD_TEXT_FMT " %s." EVD_TEXT_FMT " Do they count?", EVD_TEXT_ARG(where),
-                               doubt.wording, EVD_TEXT_ARG(more)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true,
-        .proposal = evd_text_from(doubt.proposal)};
-    return equals(evd_sheet_ask(reader, question), "skip");
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, doubt.topic, sheet->name),
+                                                   DOUBT(options, 0),
+                                                   .proposal = evd_text_from(doubt.proposal)};
+    const struct evd_text answer = evd_sheet_ask_at(
+        reader, sheet, first, NULL, question, " %s." EVD_TEXT_FMT " Do they count?", doubt.wording, EVD_TEXT_ARG(more));
+    return equals(answer, "skip");
 }
 
 static void omit_cell(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,

@@ -15,17 +15,13 @@ static bool names_studies(const struct evd_result_sheet *sheet) {
 }
 
 static bool is_wanted(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("read"), EVD_TEXT_INIT("Read it")},
-                                                   {EVD_TEXT_INIT("ignore"), EVD_TEXT_INIT("Leave it out")}};
+    static struct evd_imported_option options[] = {OPTION("read", "Read it"), OPTION("ignore", "Leave it out")};
     if (reader->sheet_count == 1) return true;
     const struct evd_imported_question question = {
-        .id = evd_sheet_question_id(reader, "sheet", sheet->name),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena, "Should the sheet " EVD_TEXT_FMT " be read?", EVD_TEXT_ARG(sheet->name)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value};
-    return equals(evd_sheet_ask(reader, question), "read");
+        .id = evd_sheet_question_id(reader, "sheet", sheet->name), OPTIONS(options), .answer = options[0].value};
+    const struct evd_text answer =
+        evd_sheet_askf(reader, question, "Should the sheet " EVD_TEXT_FMT " be read?", EVD_TEXT_ARG(sheet->name));
+    return equals(answer, "read");
 }
 
 /* A row without a value belongs to the one above. */
@@ -126,20 +122,11 @@ static void read_layouts(struct evd_sheet_reader *reader) {
 /* Any answer leaves it open: only the columns' meanings can close it. */
 static void ask_for_columns(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, const char *what,
                             const char *advice) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("corrected"), EVD_TEXT_INIT("Correct the meanings of the columns")}};
-    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, NULL);
-    (void)evd_sheet_ask(reader,
-                        (struct evd_imported_question){
-                            .id = evd_sheet_question_id(reader, "columns", sheet->name),
-                            .topic = EVD_IMPORTED_ASKS_OTHER,
-                            .text = evd_text_print(reader->arena,
-                                                   EVD_TEXT_FMT " has no column that is known to hold %s. Say what "
-                                                                "its columns hold.%s",
-                                                   EVD_TEXT_ARG(where), what, advice),
-                            .options = options,
-                            .option_count = 1,
-                            .is_open = true});
+    static struct evd_imported_option options[] = {OPTION("corrected", "Correct the meanings of the columns")};
+    const struct evd_imported_question question = {
+        .id = evd_sheet_question_id(reader, "columns", sheet->name), OPTIONS(options), .is_open = true};
+    (void)evd_sheet_ask_at(reader, sheet, NULL, NULL, question,
+                           " has no column that is known to hold %s. Say what its columns hold.%s", what, advice);
 }
 
 /* Sheets of results say which studies there are. Other sheets may list excluded ones too. */
@@ -176,27 +163,21 @@ static void read_sheets(struct evd_sheet_reader *reader) {
 /* "Higher is better" beside a hazard ratio may speak of survival or of the ratio, so only this answer decides. */
 static void ask_for_event(struct evd_sheet_reader *reader, struct evd_imported_outcome *outcome) {
     static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("unwanted"), EVD_TEXT_INIT("Unwanted, such as death: a ratio below 1 favours the intervention")},
-        {EVD_TEXT_INIT("wanted"), EVD_TEXT_INIT("Wanted, such as recovery: a ratio above 1 favours the intervention")},
-        {EVD_TEXT_INIT("none"), EVD_TEXT_INIT("Not known: the plot favours neither side")}};
-    const struct evd_text answer = evd_sheet_ask(
-        reader, (struct evd_imported_question){
-                    .id = evd_sheet_question_id(reader, "event", outcome->name),
-                    .topic = EVD_IMPORTED_ASKS_OTHER,
-                    .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": is the event of its hazard ratio wanted?",
-                                           EVD_TEXT_ARG(outcome->name)),
-                    .options = options,
-                    .option_count = EVD_COUNT_OF(options),
-                    .answer = EVD_TEXT("none")});
+        OPTION("unwanted", "Unwanted, such as death: a ratio below 1 favours the intervention"),
+        OPTION("wanted", "Wanted, such as recovery: a ratio above 1 favours the intervention"),
+        OPTION("none", "Not known: the plot favours neither side")};
+    const struct evd_imported_question question = {
+        .id = evd_sheet_question_id(reader, "event", outcome->name), OPTIONS(options), .answer = EVD_TEXT("none")};
+    const struct evd_text answer = evd_sheet_askf(
+        reader, question, EVD_TEXT_FMT ": is the event of its hazard ratio wanted?", EVD_TEXT_ARG(outcome->name));
     if (equals(answer, "unwanted")) outcome->event = EVD_EVENT_UNWANTED;
     if (equals(answer, "wanted")) outcome->event = EVD_EVENT_WANTED;
 }
 
 static void ask_for_directions(struct evd_sheet_reader *reader) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("lower"), EVD_TEXT_INIT("Lower is better")},
-                                                   {EVD_TEXT_INIT("higher"), EVD_TEXT_INIT("Higher is better")},
-                                                   {EVD_TEXT_INIT("none"), EVD_TEXT_INIT("Neither, or not known")},
-                                                   {EVD_TEXT_INIT("neither"), EVD_TEXT_INIT("Neither is better")}};
+    static struct evd_imported_option options[] = {
+        OPTION("lower", "Lower is better"), OPTION("higher", "Higher is better"),
+        OPTION("none", "Neither, or not known"), OPTION("neither", "Neither is better")};
     for (size_t at = 0; at < reader->review.outcome_count; at++) {
         struct evd_imported_outcome *outcome = &reader->review.outcomes[at];
         const struct evd_text id = evd_sheet_question_id(reader, "direction", outcome->name);
@@ -208,12 +189,11 @@ static void ask_for_directions(struct evd_sheet_reader *reader) {
             evd_sheet_ask(reader, (struct evd_imported_question){
                                       .id = id,
                                       .topic = EVD_IMPORTED_ASKS_DIRECTION,
-                                      .is_doubt = evd_sheet_is_newly_read(reader, outcome->name),
-                                      .outcome = outcome->name,
                                       .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": is lower or higher better?",
                                                              EVD_TEXT_ARG(outcome->name)),
-                                      .options = options,
-                                      .option_count = EVD_COUNT_OF(options)});
+                                      OPTIONS(options),
+                                      .is_doubt = evd_sheet_is_newly_read(reader, outcome->name),
+                                      .outcome = outcome->name});
         if (equals(answer, "lower")) outcome->better = EVD_BENEFIT_LOWER;
         if (equals(answer, "higher")) outcome->better = EVD_BENEFIT_HIGHER;
         outcome->is_neither_better = equals(answer, "neither");
@@ -222,8 +202,7 @@ static void ask_for_directions(struct evd_sheet_reader *reader) {
 
 /* A bad cell is a question and no refusal, because its cause may be a misread column, which a person can correct. */
 static void report_losses(struct evd_sheet_reader *reader) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("skip"), EVD_TEXT_INIT("Leave out what cannot be read")}};
+    static struct evd_imported_option options[] = {OPTION("skip", "Leave out what cannot be read")};
     if (reader->unlisted_omissions > 0)
         *EVD_SHEET_APPEND(reader, reader->review.omissions, reader->review.omission_count) =
             (struct evd_imported_omission){
@@ -235,16 +214,10 @@ static void report_losses(struct evd_sheet_reader *reader) {
         reader->bad_cells == 1
             ? EVD_TEXT("")
             : evd_text_print(reader->arena, " Further cells that cannot be read: %zu.", reader->bad_cells - 1);
-    (void)evd_sheet_ask(reader,
-                        (struct evd_imported_question){
-                            .id = EVD_TEXT("unreadable"),
-                            .topic = EVD_IMPORTED_ASKS_OTHER,
-                            .text = evd_text_print(reader->arena,
-                                                   EVD_TEXT_FMT EVD_TEXT_FMT
-                                                   " Correct the file or the column’s meaning, or leave that out.",
-                                                   EVD_TEXT_ARG(reader->first_bad_cell), EVD_TEXT_ARG(more)),
-                            .options = options,
-                            .option_count = 1});
+    const struct evd_imported_question question = {.id = EVD_TEXT("unreadable"), OPTIONS(options)};
+    (void)evd_sheet_askf(reader, question,
+                         EVD_TEXT_FMT EVD_TEXT_FMT " Correct the file or the column’s meaning, or leave that out.",
+                         EVD_TEXT_ARG(reader->first_bad_cell), EVD_TEXT_ARG(more));
 }
 
 /* Several passes over one table meet the same notes and totals, and the rows that only another takes. */

@@ -11,13 +11,6 @@
 enum { MOST_OMISSIONS = EVD_IMPORTED_LISTED_OMISSIONS - 3 };
 enum { EXPECTED_NAMES = 2048, MOST_NAMES = 7, SHOWN_BYTES = 60 };
 
-void *evd_sheet_grow(struct evd_arena *arena, void *items, size_t count, size_t item_bytes) {
-    if ((count & (count - 1)) != 0) return items;
-    void *grown = evd_arena_alloc_array(arena, count == 0 ? 1 : 2 * count, item_bytes);
-    if (count > 0) memcpy(grown, items, count * item_bytes);
-    return grown;
-}
-
 bool evd_sheet_rows_are_same(const struct evd_sheet_row *a, const struct evd_sheet_row *b) {
     bool is_same = a->count == b->count;
     for (size_t i = 0; i < a->count && is_same; i++)
@@ -125,6 +118,37 @@ struct evd_text evd_sheet_ask(struct evd_sheet_reader *reader, struct evd_import
     *at = review->question_count;
     *EVD_SHEET_APPEND(reader, review->questions, review->question_count) = question;
     return question.answer;
+}
+
+__attribute__((format(printf, 6, 0))) static struct evd_text
+ask_printed(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, const struct evd_sheet_row *row,
+            const struct evd_sheet_column *column, struct evd_imported_question question, const char *format,
+            va_list arguments) {
+    if (reader->is_silent || evd_sheet_asked(reader, question.id) != NULL) return evd_sheet_ask(reader, question);
+    const struct evd_text where = sheet == NULL ? EVD_TEXT("") : evd_sheet_where(reader, sheet, row, column),
+                          words = evd_text_vprint(reader->arena, format, arguments);
+    question.topic = EVD_IMPORTED_ASKS_OTHER;
+    question.text = evd_text_print(reader->arena, EVD_TEXT_FMT EVD_TEXT_FMT, EVD_TEXT_ARG(where), EVD_TEXT_ARG(words));
+    return evd_sheet_ask(reader, question);
+}
+
+struct evd_text evd_sheet_askf(struct evd_sheet_reader *reader, struct evd_imported_question question,
+                               const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    const struct evd_text answer = ask_printed(reader, NULL, NULL, NULL, question, format, arguments);
+    va_end(arguments);
+    return answer;
+}
+
+struct evd_text evd_sheet_ask_at(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                                 const struct evd_sheet_row *row, const struct evd_sheet_column *column,
+                                 struct evd_imported_question question, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    const struct evd_text answer = ask_printed(reader, sheet, row, column, question, format, arguments);
+    va_end(arguments);
+    return answer;
 }
 
 struct evd_text evd_sheet_question_id(const struct evd_sheet_reader *reader, const char *topic, struct evd_text name) {

@@ -9,8 +9,10 @@
 #ifndef SYNTHESIS_FORMATS_SHEETS_SHEETS_H
 #define SYNTHESIS_FORMATS_SHEETS_SHEETS_H
 
+#include "evidenced/base/array.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/formats/tables/decimal_mark.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/imported/names.h"
 #include "evidenced/synthesis/formats/input/imported_review.h"
 #include "formats/input/source.h"
@@ -185,14 +187,18 @@ struct evd_sheet_reader {
 };
 
 /** Append a zeroed element to an array of the arena, and return it. Earlier pointers into the array become stale. */
-#define EVD_SHEET_APPEND(reader, items, count)                                                                         \
-    ((items) = evd_sheet_grow((reader)->arena, (items), (count), sizeof(__typeof__(*(items)))), &(items)[(count)++])
+#define EVD_SHEET_APPEND(reader, items, count) EVD_ARRAY_APPEND((reader)->arena, items, count)
 
 #define EACH_COLUMN(column, sheet)                                                                                     \
     for (struct evd_sheet_column *column = (sheet)->columns; (column) < (sheet)->columns + (sheet)->column_count;      \
          (column)++)
 
-void *evd_sheet_grow(struct evd_arena *arena, void *items, size_t count, size_t item_bytes);
+#define OPTION(value, label)                                                                                           \
+    { EVD_TEXT_INIT(value), EVD_TEXT_INIT(label) }
+
+/* Members of a question: its options, and for a doubt also the index of the one that holds until a person answers. */
+#define OPTIONS(list)        .options = (list), .option_count = EVD_COUNT_OF(list)
+#define DOUBT(list, assumed) OPTIONS(list), .answer = (list)[assumed].value, .is_doubt = true
 
 /** Empty for a NULL column, and past the end of the row. */
 static inline struct evd_text evd_sheet_text(const struct evd_sheet_row *row, const struct evd_sheet_column *column) {
@@ -218,6 +224,16 @@ struct evd_text evd_sheet_choice(const struct evd_sheet_reader *reader, struct e
  * `answer`. The question is open if that is empty. Borrows the options.
  */
 struct evd_text evd_sheet_ask(struct evd_sheet_reader *reader, struct evd_imported_question question);
+
+/** The same for a question of no special topic. Its text is only printed the first time. */
+struct evd_text evd_sheet_askf(struct evd_sheet_reader *reader, struct evd_imported_question question,
+                               const char *format, ...) __attribute__((format(printf, 3, 4)));
+
+/** The same, and the text begins with the place, as evd_sheet_where names it. */
+struct evd_text evd_sheet_ask_at(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                                 const struct evd_sheet_row *row, const struct evd_sheet_column *column,
+                                 struct evd_imported_question question, const char *format, ...)
+    __attribute__((format(printf, 6, 7)));
 
 /** Is it an outcome that an earlier release did not read, so that no script answers the questions about it? */
 bool evd_sheet_is_newly_read(struct evd_sheet_reader *reader, struct evd_text outcome);

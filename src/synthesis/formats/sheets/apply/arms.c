@@ -142,12 +142,11 @@ static bool takes_effects(const struct evd_sheet_reader *reader) {
 struct evd_text evd_sheet_ask_about_repeats(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                             bool may_be_arms) {
     static const struct evd_imported_option all[] = {
-        {EVD_TEXT_INIT("studies"), EVD_TEXT_INIT("Each is a study of its own, with its own participants")},
-        {EVD_TEXT_INIT("first"), EVD_TEXT_INIT("Take the first, and leave out the others")},
-        {EVD_TEXT_INIT("arms"), EVD_TEXT_INIT("They are further arms of the one study")},
-        {EVD_TEXT_INIT("experiments"), EVD_TEXT_INIT("Each is an experiment of the one study, with its own control")},
-        {EVD_TEXT_INIT("effects"),
-         EVD_TEXT_INIT("Each is an effect of the one study, perhaps in the same participants")}};
+        OPTION("studies", "Each is a study of its own, with its own participants"),
+        OPTION("first", "Take the first, and leave out the others"),
+        OPTION("arms", "They are further arms of the one study"),
+        OPTION("experiments", "Each is an experiment of the one study, with its own control"),
+        OPTION("effects", "Each is an effect of the one study, perhaps in the same participants")};
     if (place->sheet->recipe->repeats.size_bytes > 0) return place->sheet->recipe->repeats;
     const struct evd_text id = evd_sheet_question_id(reader, "repeats", place->sheet->name),
                           *asked = evd_sheet_asked(reader, id);
@@ -158,19 +157,13 @@ struct evd_text evd_sheet_ask_about_repeats(struct evd_sheet_reader *reader, con
     size_t count = 0;
     for (size_t i = 0; i < EVD_COUNT_OF(all); i++)
         if (is_offered[i]) *EVD_SHEET_APPEND(reader, options, count) = all[i];
-    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
-    return evd_sheet_ask(
-        reader, (struct evd_imported_question){
-                    .id = id,
-                    .topic = EVD_IMPORTED_ASKS_OTHER,
-                    .text = evd_text_print(
-                        reader->arena,
-                        EVD_TEXT_FMT ": " EVD_TEXT_FMT " has other numbers for the same result in an earlier row. If a "
-                                     "column tells such rows apart, have it read as the outcome, "
-                                     "time point, subgroup or experiment. Otherwise, what are they?",
-                        EVD_TEXT_ARG(where), EVD_TEXT_ARG(place->label)),
-                    .options = options,
-                    .option_count = count});
+    const struct evd_imported_question question = {.id = id, .options = options, .option_count = count};
+    return evd_sheet_ask_at(
+        reader, place->sheet, place->row, NULL, question,
+        ": " EVD_TEXT_FMT
+        " has other numbers for the same result in an earlier row. If a column tells such rows apart, have it read as "
+        "the outcome, time point, subgroup or experiment. Otherwise, what are they?",
+        EVD_TEXT_ARG(place->label));
 }
 
 bool evd_sheet_may_repeat(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t number) {
@@ -219,50 +212,32 @@ static bool repeats_size(struct evd_sheet_reader *reader, size_t study, const st
 
 /* Two outcomes can have equal counts in the control arm by chance. As further arms, their people would count twice. */
 static bool is_further_arm(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("arms"), EVD_TEXT_INIT("They are further arms, with other participants")},
-        {EVD_TEXT_INIT("first"), EVD_TEXT_INIT("Take the first, and leave out the others")}};
-    const struct evd_text id = evd_sheet_question_id(reader, "sharedControl", place->sheet->name),
-                          *asked = evd_sheet_asked(reader, id);
-    if (asked != NULL) return !equals(*asked, "first");
-    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
+    static struct evd_imported_option options[] = {OPTION("arms", "They are further arms, with other participants"),
+                                                   OPTION("first", "Take the first, and leave out the others")};
     const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT ": " EVD_TEXT_FMT " repeats one arm’s numbers and the other arm’s size. If "
-                                            "these are the same people, have the column that tells such rows apart "
-                                            "read as the outcome or time point. Otherwise, what are they?",
-                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(place->label)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true};
-    return !equals(evd_sheet_ask(reader, question), "first");
+        .id = evd_sheet_question_id(reader, "sharedControl", place->sheet->name), DOUBT(options, 0)};
+    const struct evd_text answer = evd_sheet_ask_at(
+        reader, place->sheet, place->row, NULL, question,
+        ": " EVD_TEXT_FMT
+        " repeats one arm’s numbers and the other arm’s size. If these are the same people, have the column that tells "
+        "such rows apart read as the outcome or time point. Otherwise, what are they?",
+        EVD_TEXT_ARG(place->label));
+    return !equals(answer, "first");
 }
 
 /* Where a study's rows are different samples, two of them can have equal numbers. */
 static bool keeps_equal_rows(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("skip"), EVD_TEXT_INIT("They were entered twice: leave them out")},
-        {EVD_TEXT_INIT("keep"), EVD_TEXT_INIT("Each is a study of its own")}};
+    static struct evd_imported_option options[] = {OPTION("skip", "They were entered twice: leave them out"),
+                                                   OPTION("keep", "Each is a study of its own")};
     const struct evd_text name = place->sheet->name, id = evd_sheet_question_id(reader, "equalRows", name),
                           *asked = evd_sheet_asked(reader, id);
     if (asked != NULL) return equals(*asked, "keep");
     if (!equals(evd_sheet_stated_repeats(reader, place->sheet), "studies")) return false;
-    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
-    const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT ": " EVD_TEXT_FMT
-                                            " has the same numbers in an earlier row. What are such rows?",
-                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(place->label)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true};
-    return equals(evd_sheet_ask(reader, question), "keep");
+    const struct evd_imported_question question = {.id = id, DOUBT(options, 0)};
+    const struct evd_text answer = evd_sheet_ask_at(
+        reader, place->sheet, place->row, NULL, question,
+        ": " EVD_TEXT_FMT " has the same numbers in an earlier row. What are such rows?", EVD_TEXT_ARG(place->label));
+    return equals(answer, "keep");
 }
 
 static bool has_namesakes(const struct evd_sheet_result *results, size_t count) {

@@ -48,8 +48,8 @@ static bool is_out_of_line(double code, struct extent others) {
 
 static bool stands_for_nothing(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                const struct evd_sheet_column *column, struct evd_text code, struct extent others) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("missing"), EVD_TEXT_INIT("A missing value")},
-                                                   {EVD_TEXT_INIT("number"), EVD_TEXT_INIT("A real number")}};
+    static struct evd_imported_option options[] = {OPTION("missing", "A missing value"),
+                                                   OPTION("number", "A real number")};
     char name[sizeof "code:-" + LONGEST_CODE_DIGITS];
     (void)snprintf(name, sizeof name, "code:" EVD_TEXT_FMT, EVD_TEXT_ARG(code));
     const struct evd_text id = evd_text_from(name), *asked = evd_sheet_asked(reader, id);
@@ -58,19 +58,13 @@ static bool stands_for_nothing(struct evd_sheet_reader *reader, const struct evd
     /* A mean can be -9 and a trial can have 999 participants, in a file that also uses these as codes. */
     if (!is_out_of_line(number, others)) return false;
     if (asked != NULL) return equals(*asked, "missing");
-    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, column);
-    const struct evd_imported_question question = {
-        .id = evd_text_copy(reader->arena, id),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT ": " EVD_TEXT_FMT " is unlike the column’s other numbers. What is it?",
-                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(code)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[1].value,
-        .is_doubt = true,
-        .proposal = number < -10 ? options[0].value : EVD_TEXT("")};
-    return equals(evd_sheet_ask(reader, question), "missing");
+    const struct evd_imported_question question = {.id = evd_text_copy(reader->arena, id),
+                                                   DOUBT(options, 1),
+                                                   .proposal = number < -10 ? options[0].value : EVD_TEXT("")};
+    const struct evd_text answer =
+        evd_sheet_ask_at(reader, place->sheet, place->row, column, question,
+                         ": " EVD_TEXT_FMT " is unlike the column’s other numbers. What is it?", EVD_TEXT_ARG(code));
+    return equals(answer, "missing");
 }
 
 void evd_sheet_remove_codes(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {

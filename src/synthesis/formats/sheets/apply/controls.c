@@ -4,23 +4,14 @@
 #include "synthesis/formats/sheets/apply/apply.h"
 
 static bool compares_each(struct evd_sheet_reader *reader, struct evd_text outcome, struct evd_text study) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("combined"), EVD_TEXT_INIT("Combine them into one group")},
-        {EVD_TEXT_INIT("each"), EVD_TEXT_INIT("Compare each treatment with each control")}};
-    const struct evd_text id = evd_sheet_question_id(reader, "controls", outcome), *asked = evd_sheet_asked(reader, id);
-    if (asked != NULL) return equals(*asked, "each");
+    static struct evd_imported_option options[] = {OPTION("combined", "Combine them into one group"),
+                                                   OPTION("each", "Compare each treatment with each control")};
     const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text =
-            evd_text_print(reader->arena, EVD_TEXT_FMT ": " EVD_TEXT_FMT " has several controls. How are they used?",
-                           EVD_TEXT_ARG(outcome), EVD_TEXT_ARG(study)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true,
-        .outcome = outcome};
-    return equals(evd_sheet_ask(reader, question), "each");
+        .id = evd_sheet_question_id(reader, "controls", outcome), DOUBT(options, 0), .outcome = outcome};
+    const struct evd_text answer =
+        evd_sheet_askf(reader, question, EVD_TEXT_FMT ": " EVD_TEXT_FMT " has several controls. How are they used?",
+                       EVD_TEXT_ARG(outcome), EVD_TEXT_ARG(study));
+    return equals(answer, "each");
 }
 
 /* The first result that the same effect compares it with. EVD_IMPORTED_NONE unless it is an arm's correlated result. */

@@ -15,14 +15,14 @@ enum { MOST_DOUBTS = 100 };
 #define OBSERVATIONAL (BIT(COHORT) | BIT(CASE_CONTROL) | BIT(CROSS_SECTIONAL))
 
 /* In the order of enum design. */
-static struct evd_imported_option options[] = {{EVD_TEXT_INIT("parallel"), EVD_TEXT_INIT("Parallel groups")},
-                                               {EVD_TEXT_INIT("cluster"), EVD_TEXT_INIT("Cluster")},
-                                               {EVD_TEXT_INIT("crossover"), EVD_TEXT_INIT("Crossover")},
-                                               {EVD_TEXT_INIT("cohort"), EVD_TEXT_INIT("Cohort")},
-                                               {EVD_TEXT_INIT("caseControl"), EVD_TEXT_INIT("Case-control")},
-                                               {EVD_TEXT_INIT("crossSectional"), EVD_TEXT_INIT("Cross-sectional")},
-                                               {EVD_TEXT_INIT("other"), EVD_TEXT_INIT("Other")},
-                                               {EVD_TEXT_INIT("none"), EVD_TEXT_INIT("Leave it to the reviewer")}};
+static struct evd_imported_option options[] = {OPTION("parallel", "Parallel groups"),
+                                               OPTION("cluster", "Cluster"),
+                                               OPTION("crossover", "Crossover"),
+                                               OPTION("cohort", "Cohort"),
+                                               OPTION("caseControl", "Case-control"),
+                                               OPTION("crossSectional", "Cross-sectional"),
+                                               OPTION("other", "Other"),
+                                               OPTION("none", "Leave it to the reviewer")};
 
 static const char NEGATIONS[] = "no|not|non|without|never|neither|nor";
 static const char HEDGES[] = "unclear|unknown|possibly|probably|maybe|partial|partly|optional";

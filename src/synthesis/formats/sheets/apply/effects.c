@@ -7,23 +7,15 @@
 static struct evd_text ask_for_pairing(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                        struct evd_text arm) {
     static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("order"), EVD_TEXT_INIT("By their order: an arm’s second row goes with the control’s second")},
-        {EVD_TEXT_INIT("first"), EVD_TEXT_INIT("Take each arm’s first row, and leave out the others")}};
-    const struct evd_text id = evd_sheet_question_id(reader, "pairing", place->sheet->name),
-                          *asked = evd_sheet_asked(reader, id);
-    if (asked != NULL) return *asked;
-    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
-    const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT ": " EVD_TEXT_FMT " has an earlier row for “" EVD_TEXT_FMT
-                                            "”. If a column pairs such rows with their controls, have it read as the "
-                                            "time, scale, subgroup or experiment. Otherwise, how are they paired?",
-                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(place->label), EVD_TEXT_ARG(arm)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options)};
-    return evd_sheet_ask(reader, question);
+        OPTION("order", "By their order: an arm’s second row goes with the control’s second"),
+        OPTION("first", "Take each arm’s first row, and leave out the others")};
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "pairing", place->sheet->name),
+                                                   OPTIONS(options)};
+    return evd_sheet_ask_at(reader, place->sheet, place->row, NULL, question,
+                            ": " EVD_TEXT_FMT " has an earlier row for “" EVD_TEXT_FMT
+                            "”. If a column pairs such rows with their controls, have it read as the time, scale, "
+                            "subgroup or experiment. Otherwise, how are they paired?",
+                            EVD_TEXT_ARG(place->label), EVD_TEXT_ARG(arm));
 }
 
 size_t evd_sheet_next_effect(struct evd_sheet_reader *reader, size_t study, struct evd_text outcome,

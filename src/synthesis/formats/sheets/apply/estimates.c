@@ -28,22 +28,13 @@ bool evd_sheet_states_measure(const struct evd_sheet_block *block) {
     return stated_scale(block).measure != 0;
 }
 
-#define OPTION(value, label)                                                                                           \
-    { EVD_TEXT_INIT(value), EVD_TEXT_INIT(label) }
-
 static struct evd_text ask(struct evd_sheet_reader *reader, const char *topic, struct evd_text outcome,
                            const char *wording, const struct evd_sheet_column *column,
                            struct evd_imported_question question) {
     question.id = evd_sheet_question_id(reader, topic, outcome);
-    const struct evd_text *asked = evd_sheet_asked(reader, question.id);
-    if (asked != NULL) return *asked;
-    question.topic = EVD_IMPORTED_ASKS_OTHER;
-    question.text = evd_text_print(reader->arena, EVD_TEXT_FMT ": %s the column “" EVD_TEXT_FMT "” hold?",
-                                   EVD_TEXT_ARG(outcome), wording, EVD_TEXT_ARG(column->name));
-    return evd_sheet_ask(reader, question);
+    return evd_sheet_askf(reader, question, EVD_TEXT_FMT ": %s the column “" EVD_TEXT_FMT "” hold?",
+                          EVD_TEXT_ARG(outcome), wording, EVD_TEXT_ARG(column->name));
 }
-
-#define OPTIONS(list) ((struct evd_imported_question){.options = (list), .option_count = EVD_COUNT_OF(list)})
 
 static bool is_of_means(struct evd_sheet_reader *reader, const struct evd_sheet_block *block, struct evd_text outcome) {
     static struct evd_imported_option options[] = {OPTION("risks", "Ratios of risks"),
@@ -95,13 +86,14 @@ static struct evd_scale find_scale(struct evd_sheet_reader *reader, const struct
     if (scale.measure == EVD_EFFECT_RR && is_of_means(reader, block, outcome))
         scale = evd_scale_named(scale.is_log ? EVD_TEXT("logROM") : EVD_TEXT("ROM"));
     if (scale.measure == 0) {
-        struct evd_imported_question question = OPTIONS(measures);
+        struct evd_imported_question question = {OPTIONS(measures)};
         if (!reader->file->takes_ratios_of_means) question.option_count -= OF_MEANS;
         scale = evd_scale_named(ask(reader, "measure", outcome, "what does", column, question));
     } else if (is_ratio(scale) && !scale.is_log && !says_log(block) &&
                ((evd_sheet_marks(block, 0, EVD_HOLDS_ESTIMATE) & EVD_PART_MAYBE_LOG) != 0 ||
                 (stated.measure == 0 && !has_limits))) {
-        const struct evd_text answer = ask(reader, "scale", outcome, "what does", column, OPTIONS(scales));
+        const struct evd_text answer =
+            ask(reader, "scale", outcome, "what does", column, (struct evd_imported_question){OPTIONS(scales)});
         scale.is_log = equals(answer, "log");
         return answer.size_bytes > 0 ? scale : (struct evd_scale){0};
     }
@@ -137,18 +129,11 @@ static bool ask_for_estimate(struct evd_sheet_reader *reader, const struct evd_s
     const struct evd_text id = evd_sheet_question_id(reader, "both", outcome), *asked = evd_sheet_asked(reader, id);
     if (asked != NULL) return equals(*asked, "estimates");
     if (!is_needed && evd_sheet_choice(reader, id).size_bytes == 0) return false;
-    const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(
-            reader->arena, EVD_TEXT_FMT ": " EVD_TEXT_FMT " has %s. Which are pooled where a row has both?",
-            EVD_TEXT_ARG(evd_sheet_where(reader, place->sheet, place->row, NULL)), EVD_TEXT_ARG(place->label), what),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true,
-        .outcome = outcome};
-    return equals(evd_sheet_ask(reader, question), "estimates");
+    const struct evd_imported_question question = {.id = id, DOUBT(options, 0), .outcome = outcome};
+    const struct evd_text answer = evd_sheet_ask_at(reader, place->sheet, place->row, NULL, question,
+                                                    ": " EVD_TEXT_FMT " has %s. Which are pooled where a row has both?",
+                                                    EVD_TEXT_ARG(place->label), what);
+    return equals(answer, "estimates");
 }
 
 bool evd_sheet_prefers_estimate(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
@@ -176,7 +161,8 @@ static struct evd_text se_of_logarithm(struct evd_sheet_reader *reader, const st
                                        struct evd_text outcome, struct evd_text estimate, struct evd_text se) {
     static struct evd_imported_option options[] = {OPTION("log", "That of the ratio’s logarithm"),
                                                    OPTION("ratio", "That of the ratio itself")};
-    const struct evd_text answer = ask(reader, "error", outcome, "which standard error does", column, OPTIONS(options));
+    const struct evd_text answer = ask(reader, "error", outcome, "which standard error does", column,
+                                       (struct evd_imported_question){OPTIONS(options)});
     if (answer.size_bytes == 0) return answer;
     return equals(answer, "log") ? se : evd_sheet_print(reader, evd_sheet_double(se) / evd_sheet_double(estimate));
 }
@@ -212,22 +198,14 @@ static bool take_logarithms(struct evd_sheet_reader *reader, const struct evd_sh
 static bool has_equal_arms(struct evd_sheet_reader *reader, struct evd_text outcome) {
     static struct evd_imported_option options[] = {OPTION("none", "No: these SMDs cannot be pooled"),
                                                    OPTION("equal", "Yes: take each arm as half of them")};
-    const struct evd_text id = evd_sheet_question_id(reader, "sizes", outcome), *asked = evd_sheet_asked(reader, id);
-    if (asked != NULL) return equals(*asked, "equal");
     const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(
-            reader->arena,
-            EVD_TEXT_FMT
-            ": the SMDs have no standard error. Can it be calculated from all participants, as two arms of equal size?",
-            EVD_TEXT_ARG(outcome)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true,
-        .outcome = outcome};
-    return equals(evd_sheet_ask(reader, question), "equal");
+        .id = evd_sheet_question_id(reader, "sizes", outcome), DOUBT(options, 0), .outcome = outcome};
+    const struct evd_text answer = evd_sheet_askf(
+        reader, question,
+        EVD_TEXT_FMT
+        ": the SMDs have no standard error. Can it be calculated from all participants, as two arms of equal size?",
+        EVD_TEXT_ARG(outcome));
+    return equals(answer, "equal");
 }
 
 /* Empty if the recipe has a column of spreads or limits, or the sizes of the two arms are not known. */
@@ -320,19 +298,12 @@ static void ask_about_intervals(struct evd_sheet_reader *reader, struct evd_text
                                 const struct intervals *found) {
     static struct evd_imported_option options[] = {OPTION("right", "They are the limits of these estimates")};
     const struct evd_imported_question question = {
-        .id = evd_sheet_question_id(reader, "intervals", outcome),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(
-            reader->arena,
-            EVD_TEXT_FMT ": %zu of %zu estimates are far from the middle of their interval, as in " EVD_TEXT_FMT
+        .id = evd_sheet_question_id(reader, "intervals", outcome), DOUBT(options, 0), .outcome = outcome};
+    (void)evd_sheet_askf(reader, question,
+                         EVD_TEXT_FMT
+                         ": %zu of %zu estimates are far from the middle of their interval, as in " EVD_TEXT_FMT
                          ". If the limits are another estimate’s, such as the crude one’s, correct the columns.",
-            EVD_TEXT_ARG(outcome), found->off_centre, found->count, EVD_TEXT_ARG(found->example->label)),
-        .options = options,
-        .option_count = 1,
-        .answer = options[0].value,
-        .is_doubt = true,
-        .outcome = outcome};
-    (void)evd_sheet_ask(reader, question);
+                         EVD_TEXT_ARG(outcome), found->off_centre, found->count, EVD_TEXT_ARG(found->example->label));
 }
 
 /* Single slips are left to the checks. */

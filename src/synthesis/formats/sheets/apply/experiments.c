@@ -88,22 +88,13 @@ static bool shares_traits(const struct evd_sheet_place *place, const struct evd_
 
 static void doubt_order(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
     static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("order"), EVD_TEXT_INIT("Each outcome and time lists the experiments in the same order")}};
-    const struct evd_text id = evd_sheet_question_id(reader, "experiments", place->sheet->name);
-    if (evd_sheet_asked(reader, id) != NULL) return;
-    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
+        OPTION("order", "Each outcome and time lists the experiments in the same order")};
     const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT ": no column says which rows of " EVD_TEXT_FMT " are one experiment. Add a "
-                                            "column that names the experiments, or confirm their order.",
-                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(place->label)),
-        .options = options,
-        .option_count = 1,
-        .answer = options[0].value,
-        .is_doubt = true};
-    (void)evd_sheet_ask(reader, question);
+        .id = evd_sheet_question_id(reader, "experiments", place->sheet->name), DOUBT(options, 0)};
+    (void)evd_sheet_ask_at(reader, place->sheet, place->row, NULL, question,
+                           ": no column says which rows of " EVD_TEXT_FMT
+                           " are one experiment. Add a column that names the experiments, or confirm their order.",
+                           EVD_TEXT_ARG(place->label));
 }
 
 static uint64_t *experiments_with_result(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
@@ -158,24 +149,15 @@ bool evd_sheet_rows_are_experiments(const struct evd_sheet_reader *reader, const
 
 static bool shares_equal_controls(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
     static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("own"), EVD_TEXT_INIT("Each has a control of its own, or the sheet has divided the control")},
-        {EVD_TEXT_INIT("shared"), EVD_TEXT_INIT("They are one experiment, whose control counts once")}};
-    const struct evd_text id = evd_sheet_question_id(reader, "equalControls", place->sheet->name),
-                          *asked = evd_sheet_asked(reader, id);
-    if (asked != NULL) return equals(*asked, "shared");
-    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
+        OPTION("own", "Each has a control of its own, or the sheet has divided the control"),
+        OPTION("shared", "They are one experiment, whose control counts once")};
     const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT ": two experiments of " EVD_TEXT_FMT
-                                            " have the same numbers in one arm. What are such experiments?",
-                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(place->label)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true};
-    return equals(evd_sheet_ask(reader, question), "shared");
+        .id = evd_sheet_question_id(reader, "equalControls", place->sheet->name), DOUBT(options, 0)};
+    const struct evd_text answer = evd_sheet_ask_at(reader, place->sheet, place->row, NULL, question,
+                                                    ": two experiments of " EVD_TEXT_FMT
+                                                    " have the same numbers in one arm. What are such experiments?",
+                                                    EVD_TEXT_ARG(place->label));
+    return equals(answer, "shared");
 }
 
 /* The first experiment of the study in which this arm has these numbers. */
@@ -237,9 +219,8 @@ static bool has_strata(struct evd_sheet_reader *reader, const struct evd_importe
 }
 
 void evd_sheet_ask_about_strata(struct evd_sheet_reader *reader) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("unknown"), EVD_TEXT_INIT("They may: choose the results study by study")},
-        {EVD_TEXT_INIT("disjoint"), EVD_TEXT_INIT("They share nobody: combine them in each study")}};
+    static struct evd_imported_option options[] = {OPTION("unknown", "They may: choose the results study by study"),
+                                                   OPTION("disjoint", "They share nobody: combine them in each study")};
     struct evd_imported_review *review = &reader->review;
     if (equals(evd_sheet_choice(reader, EVD_TEXT("suffixes")), "same")) {
         review->has_disjoint_subgroups = false; /* the left and the right knee are subgroups now */
@@ -252,16 +233,10 @@ void evd_sheet_ask_about_strata(struct evd_sheet_reader *reader) {
     while (has_column && at < review->study_count && !has_strata(reader, &review->studies[at]))
         at++;
     if (!has_column || at == review->study_count) return;
-    const struct evd_imported_question question = {
-        .id = EVD_TEXT("subgroups"),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT " has results for several subgroups. Do the subgroups of a study share "
-                                            "participants?",
-                               EVD_TEXT_ARG(review->studies[at].label)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true};
-    review->has_disjoint_subgroups = equals(evd_sheet_ask(reader, question), "disjoint");
+    const struct evd_imported_question question = {.id = EVD_TEXT("subgroups"), DOUBT(options, 0)};
+    const struct evd_text answer = evd_sheet_askf(
+        reader, question,
+        EVD_TEXT_FMT " has results for several subgroups. Do the subgroups of a study share participants?",
+        EVD_TEXT_ARG(review->studies[at].label));
+    review->has_disjoint_subgroups = equals(answer, "disjoint");
 }

@@ -38,21 +38,14 @@ static bool has_events(const struct evd_sheet_place *place) {
 }
 
 static bool is_taken_as_total(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("total"), EVD_TEXT_INIT("Totals: leave them out")},
-                                                   {EVD_TEXT_INIT("data"), EVD_TEXT_INIT("Studies of their own")}};
-    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
-    const struct evd_imported_question question = {
-        .id = evd_sheet_question_id(reader, "totals", place->sheet->name),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT ": its counts are the sums of the rows below. What are such rows?",
-                               EVD_TEXT_ARG(where)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[1].value,
-        .is_doubt = true,
-        .proposal = has_events(place) ? options[0].value : EVD_TEXT("")};
-    return equals(evd_sheet_ask(reader, question), "total");
+    static struct evd_imported_option options[] = {OPTION("total", "Totals: leave them out"),
+                                                   OPTION("data", "Studies of their own")};
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "totals", place->sheet->name),
+                                                   DOUBT(options, 1),
+                                                   .proposal = has_events(place) ? options[0].value : EVD_TEXT("")};
+    const struct evd_text answer = evd_sheet_ask_at(reader, place->sheet, place->row, NULL, question,
+                                                    ": its counts are the sums of the rows below. What are such rows?");
+    return equals(answer, "total");
 }
 
 /* From the last row up. A subtotal covers the rows down to the next one, and a total those of several subtotals. */

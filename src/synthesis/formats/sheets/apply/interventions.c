@@ -63,10 +63,10 @@ static void add_study(struct evd_sheet_reader *reader, struct survey *survey, si
 
 static struct evd_text ask_how_to_group(struct evd_sheet_reader *reader, const struct survey *survey) {
     static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("apart"), EVD_TEXT_INIT("Keep them apart: a plot for each comparison")},
-        {EVD_TEXT_INIT("together"), EVD_TEXT_INIT("All interventions against all controls")},
-        {EVD_TEXT_INIT("treatments"), EVD_TEXT_INIT("All interventions together, against each control")},
-        {EVD_TEXT_INIT("controls"), EVD_TEXT_INIT("Each intervention against all controls")}};
+        OPTION("apart", "Keep them apart: a plot for each comparison"),
+        OPTION("together", "All interventions against all controls"),
+        OPTION("treatments", "All interventions together, against each control"),
+        OPTION("controls", "Each intervention against all controls")};
     const struct kind *kinds = survey->kinds;
     /* Pooling is never proposed, because a name does not say whether a comparator is active. */
     const bool are_own_words = 4 * survey->comparison_count > 3 * survey->study_count;
@@ -81,8 +81,7 @@ static struct evd_text ask_how_to_group(struct evd_sheet_reader *reader, const s
                                            "” and “" EVD_TEXT_FMT "”. Which are pooled together?",
                                            survey->count, EVD_TEXT_ARG(kinds[0].name), EVD_TEXT_ARG(kinds[1].name),
                                            EVD_TEXT_ARG(kinds[2].name)),
-                    .options = options,
-                    .option_count = EVD_COUNT_OF(options),
+                    OPTIONS(options),
                     .answer = options[were_pooled].value,
                     .is_doubt = survey->comparison_count > 1,
                     .proposal = are_own_words ? EVD_TEXT("") : options[0].value});

@@ -39,26 +39,16 @@ static struct evd_text essence_of(struct evd_sheet_reader *reader, struct evd_te
 /* Only a person parts them. A name in a column of studies is the team's own, and may stand for several reports. */
 static bool are_apart(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                       const struct evd_sheet_column *column) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("apart"), EVD_TEXT_INIT("Different studies")},
-        {EVD_TEXT_INIT("same"), EVD_TEXT_INIT("Reports or spellings of one study")}};
-    const struct evd_text id = evd_sheet_question_id(reader, "namesakes", place->sheet->name),
-                          *asked = evd_sheet_asked(reader, id);
-    if (asked != NULL) return equals(*asked, "apart");
+    static struct evd_imported_option options[] = {OPTION("apart", "Different studies"),
+                                                   OPTION("same", "Reports or spellings of one study")};
     const bool is_named = place->sheet->by_role[EVD_HOLDS_STUDY] != NULL;
-    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, column);
-    const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT " differs from an earlier row of " EVD_TEXT_FMT ". What are such rows?",
-                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(place->label)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[1].value,
-        .is_doubt = true,
-        .proposal = is_named ? EVD_TEXT("") : options[0].value};
-    return equals(evd_sheet_ask(reader, question), "apart");
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "namesakes", place->sheet->name),
+                                                   DOUBT(options, 1),
+                                                   .proposal = is_named ? EVD_TEXT("") : options[0].value};
+    const struct evd_text answer = evd_sheet_ask_at(
+        reader, place->sheet, place->row, column, question,
+        " differs from an earlier row of " EVD_TEXT_FMT ". What are such rows?", EVD_TEXT_ARG(place->label));
+    return equals(answer, "apart");
 }
 
 static struct evd_text lettered(const struct evd_sheet_reader *reader, struct evd_text label, size_t number) {

@@ -65,27 +65,19 @@ static bool is_count(enum evd_column_role role) {
 /* "decimal" or "thousands"; empty until a person answers. */
 static struct evd_text meaning_of_separator(const struct reading *reading, enum evd_column_role role,
                                             struct evd_text number) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("decimal"), EVD_TEXT_INIT("It marks decimals")},
-        {EVD_TEXT_INIT("thousands"), EVD_TEXT_INIT("It separates thousands")}};
+    static struct evd_imported_option options[] = {OPTION("decimal", "It marks decimals"),
+                                                   OPTION("thousands", "It separates thousands")};
     struct evd_sheet_reader *reader = reading->reader;
     enum evd_decimal_mark separator = evd_decimal_mark_in_doubt(number), mark = reader->mark;
     bool is_large = is_count(role) || role == EVD_HOLDS_PERSON_TIME, is_comma = separator == EVD_MARK_COMMA;
     if (mark == separator || (mark == EVD_MARK_UNKNOWN && !is_comma && !is_large)) return options[0].value;
     if (mark == EVD_MARK_UNKNOWN ? is_comma && is_count(role) : mark != EVD_MARK_BOTH && is_large)
         return options[1].value;
-    const struct evd_text id = evd_text_from(is_comma ? "separator:comma" : "separator:point");
-    const struct evd_text *asked = evd_sheet_asked(reader, id);
-    if (asked != NULL) return *asked;
-    const struct evd_text where = evd_sheet_where(reader, reading->place->sheet, reading->place->row, reading->column);
-    return evd_sheet_ask(
-        reader, (struct evd_imported_question){
-                    .id = id,
-                    .topic = EVD_IMPORTED_ASKS_OTHER,
-                    .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": what does the %s in " EVD_TEXT_FMT " mean?",
-                                           EVD_TEXT_ARG(where), is_comma ? "comma" : "point", EVD_TEXT_ARG(number)),
-                    .options = options,
-                    .option_count = EVD_COUNT_OF(options)});
+    const struct evd_imported_question question = {
+        .id = evd_text_from(is_comma ? "separator:comma" : "separator:point"), OPTIONS(options)};
+    return evd_sheet_ask_at(reader, reading->place->sheet, reading->place->row, reading->column, question,
+                            ": what does the %s in " EVD_TEXT_FMT " mean?", is_comma ? "comma" : "point",
+                            EVD_TEXT_ARG(number));
 }
 
 static bool reject(const struct reading *reading, const char *problem) {
@@ -95,24 +87,14 @@ static bool reject(const struct reading *reading, const char *problem) {
 
 /* "square" or "mark"; empty until a person answers. */
 static struct evd_text meaning_of_raised_two(const struct reading *reading) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("square"), EVD_TEXT_INIT("A square: take the root of each number")},
-        {EVD_TEXT_INIT("mark"), EVD_TEXT_INIT("A footnote mark: take the numbers as they are")}};
+    static struct evd_imported_option options[] = {OPTION("square", "A square: take the root of each number"),
+                                                   OPTION("mark", "A footnote mark: take the numbers as they are")};
     struct evd_sheet_reader *reader = reading->reader;
     const struct evd_result_sheet *sheet = reading->place->sheet;
-    const struct evd_text id = evd_sheet_question_id(reader, "squared", sheet->name),
-                          *asked = evd_sheet_asked(reader, id);
-    if (asked != NULL) return *asked;
-    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, reading->column);
-    return evd_sheet_ask(
-        reader, (struct evd_imported_question){
-                    .id = id,
-                    .topic = EVD_IMPORTED_ASKS_OTHER,
-                    .text = evd_text_print(reader->arena,
-                                           EVD_TEXT_FMT ": what is the raised 2 after an SD or SE in these headings?",
-                                           EVD_TEXT_ARG(where)),
-                    .options = options,
-                    .option_count = EVD_COUNT_OF(options)});
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "squared", sheet->name),
+                                                   OPTIONS(options)};
+    return evd_sheet_ask_at(reader, sheet, NULL, reading->column, question,
+                            ": what is the raised 2 after an SD or SE in these headings?");
 }
 
 /* Gives the cell's number at `at` a role. */
@@ -181,8 +163,8 @@ static bool is_spread(enum evd_column_role role) {
 
 /* `slot` is what the number is unless its cell or its row says otherwise; 0 if the recipe leaves that open. */
 static bool take_spread(const struct reading *reading, size_t at, enum evd_column_role slot) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("sd"), EVD_TEXT_INIT("Standard deviation (SD)")},
-                                                   {EVD_TEXT_INIT("se"), EVD_TEXT_INIT("Standard error (SE)")}};
+    static struct evd_imported_option options[] = {OPTION("sd", "Standard deviation (SD)"),
+                                                   OPTION("se", "Standard error (SE)")};
     if (is_spread(reading->cell.says)) return take(reading, at, reading->cell.says);
     if (at == 0 && reading->cell.says != 0) {
         struct evd_sheet_place place = *reading->place;
@@ -219,8 +201,8 @@ static bool take_pair(const struct reading *reading, size_t at, enum evd_column_
 }
 
 static bool take_median(const struct reading *reading) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("quartiles"), EVD_TEXT_INIT("Quartiles")},
-                                                   {EVD_TEXT_INIT("range"), EVD_TEXT_INIT("Minimum and maximum")}};
+    static struct evd_imported_option options[] = {OPTION("quartiles", "Quartiles"),
+                                                   OPTION("range", "Minimum and maximum")};
     enum evd_column_role pair = named_among(reading, EVD_HOLDS_QUARTILES, EVD_HOLDS_RANGE);
     if (pair == 0) {
         const struct evd_text answer =
@@ -233,9 +215,8 @@ static bool take_median(const struct reading *reading) {
 
 /* Beside an arm, `21 (18 to 25)` may also be a median. */
 static bool take_mean_with_limits(const struct reading *reading) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("mean"), EVD_TEXT_INIT("A mean with its confidence interval")},
-        {EVD_TEXT_INIT("median"), EVD_TEXT_INIT("A median with quartiles or its range")}};
+    static struct evd_imported_option options[] = {OPTION("mean", "A mean with its confidence interval"),
+                                                   OPTION("median", "A median with quartiles or its range")};
     if (named_among(reading, EVD_HOLDS_QUARTILES, EVD_HOLDS_RANGE) != 0)
         return (reading->compound.named & EVD_COLUMN_BIT(EVD_HOLDS_MEAN)) != 0
                    ? reject(reading, "has quartiles or a range, which do not go with a mean")
@@ -248,10 +229,9 @@ static bool take_mean_with_limits(const struct reading *reading) {
 }
 
 static bool take_fraction(const struct reading *reading) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("total"), EVD_TEXT_INIT("Events / all participants")},
-        {EVD_TEXT_INIT("others"), EVD_TEXT_INIT("Events / participants without the event")},
-        {EVD_TEXT_INIT("reversed"), EVD_TEXT_INIT("All participants / events")}};
+    static struct evd_imported_option options[] = {OPTION("total", "Events / all participants"),
+                                                   OPTION("others", "Events / participants without the event"),
+                                                   OPTION("reversed", "All participants / events")};
     const struct evd_compound compound = reading->compound;
     const size_t stated = compound.is_reversed ? 2 : (compound.named & EVD_COLUMN_BIT(EVD_HOLDS_NON_EVENTS)) != 0;
     const struct evd_text answer =
@@ -349,31 +329,18 @@ static bool has_mark(const struct evd_sheet_cell *cell, struct evd_text text) {
 
 /* A mark refers to a footnote, which may say that the number is something else. */
 static bool accepts_marks(const struct reading *reading) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("ignore"), EVD_TEXT_INIT("They do not change what the numbers are")},
-        {EVD_TEXT_INIT("skip"), EVD_TEXT_INIT("Leave out the results that have one")}};
+    static struct evd_imported_option options[] = {OPTION("ignore", "They do not change what the numbers are"),
+                                                   OPTION("skip", "Leave out the results that have one")};
     struct evd_sheet_reader *reader = reading->reader;
     const struct evd_sheet_place *place = reading->place;
     const struct evd_text text = evd_sheet_text(place->row, reading->column);
     if (reading->cell.shape <= EVD_SHAPE_TEXT || !has_mark(&reading->cell, text)) return true;
-    const struct evd_text id = evd_sheet_question_id(reader, "marks", place->sheet->name),
-                          *asked = evd_sheet_asked(reader, id);
-    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, reading->column);
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "marks", place->sheet->name),
+                                                   DOUBT(options, 0),
+                                                   .proposal = options[0].value};
     const struct evd_text answer =
-        asked != NULL
-            ? *asked
-            : evd_sheet_ask(reader, (struct evd_imported_question){
-                                        .id = id,
-                                        .topic = EVD_IMPORTED_ASKS_OTHER,
-                                        .text = evd_text_print(reader->arena,
-                                                               EVD_TEXT_FMT ": “" EVD_TEXT_FMT "” has a footnote mark. "
-                                                                            "What about such marks?",
-                                                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(text)),
-                                        .options = options,
-                                        .option_count = EVD_COUNT_OF(options),
-                                        .answer = options[0].value,
-                                        .is_doubt = true,
-                                        .proposal = options[0].value});
+        evd_sheet_ask_at(reader, place->sheet, place->row, reading->column, question,
+                         ": “" EVD_TEXT_FMT "” has a footnote mark. What about such marks?", EVD_TEXT_ARG(text));
     if (!equals(answer, "skip")) return true;
     evd_sheet_omit(reader, place->sheet, place->row, "A result with a footnote mark is left out.");
     return false;

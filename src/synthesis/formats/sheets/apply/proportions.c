@@ -25,28 +25,16 @@ static double largest_in(const struct evd_sheet_reader *reader, const struct evd
 /* What stands for everybody: 1 or 100. 0 while the question is open. A rare disease has percentages below 1. */
 static double whole_of(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                        struct evd_sheet_column *column, struct evd_text outcome) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("fraction"), EVD_TEXT_INIT("Fractions: 0.5 is half")},
-        {EVD_TEXT_INIT("percent"), EVD_TEXT_INIT("Percentages: 50 is half")}};
+    static struct evd_imported_option options[] = {OPTION("fraction", "Fractions: 0.5 is half"),
+                                                   OPTION("percent", "Percentages: 50 is half")};
     if (ends(evd_sheet_text(place->row, column), "%")) return PERCENT;
-    const struct evd_text id = evd_sheet_question_id(reader, "proportion", outcome),
-                          *asked = evd_sheet_asked(reader, id),
-                          likely = options[largest_in(reader, place->sheet, column) > 1].value;
+    const size_t likely = largest_in(reader, place->sheet, column) > 1;
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "proportion", outcome),
+                                                   DOUBT(options, likely),
+                                                   .outcome = outcome,
+                                                   .proposal = options[likely].value};
     const struct evd_text answer =
-        asked != NULL
-            ? *asked
-            : evd_sheet_ask(reader,
-                            (struct evd_imported_question){
-                                .id = id,
-                                .topic = EVD_IMPORTED_ASKS_OTHER,
-                                .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": what are its proportions?",
-                                                       EVD_TEXT_ARG(outcome)),
-                                .options = options,
-                                .option_count = EVD_COUNT_OF(options),
-                                .answer = likely,
-                                .is_doubt = true,
-                                .outcome = outcome,
-                                .proposal = likely});
+        evd_sheet_askf(reader, question, EVD_TEXT_FMT ": what are its proportions?", EVD_TEXT_ARG(outcome));
     return answer.size_bytes == 0 ? 0 : equals(answer, "percent") ? PERCENT : 1;
 }
 

@@ -7,10 +7,6 @@
 
 enum { MOST_VALUES = 20, VALUE_BYTES = 80 };
 
-#define OPTION(value, label)                                                                                           \
-    { EVD_TEXT_INIT(value), EVD_TEXT_INIT(label) }
-#define OPTIONS(list) .options = (list), .option_count = EVD_COUNT_OF(list)
-
 /* `answer` is what holds until a person says, as in release 0.6.0. Without one, the import waits. */
 static struct evd_imported_question question_of(enum evd_column_role role) {
     static struct evd_imported_option directions[] = {OPTION("lower", "Lower is better"),

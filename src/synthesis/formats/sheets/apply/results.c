@@ -22,15 +22,9 @@ static struct evd_text outcome_of_sheet(struct evd_sheet_reader *reader, const s
             name = evd_sheet_name(reader, names[i]);
     }
     if (reader->table_count == 1 && proposed.size_bytes > 0) name = proposed;
-    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, NULL);
     reader->renamed_from = name.size_bytes > 0 ? name : EVD_TEXT(EVD_UNNAMED_OUTCOME);
-    reader->renamed_to = evd_sheet_ask(
-        reader,
-        (struct evd_imported_question){
-            .id = id,
-            .topic = EVD_IMPORTED_ASKS_OTHER,
-            .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": what is its outcome called?", EVD_TEXT_ARG(where)),
-            .answer = name});
+    const struct evd_imported_question question = {.id = id, .answer = name};
+    reader->renamed_to = evd_sheet_ask_at(reader, sheet, NULL, NULL, question, ": what is its outcome called?");
     return outcome_of_sheet(reader, sheet, proposed);
 }
 
@@ -386,24 +380,17 @@ static const struct evd_sheet_column *shared_size(const struct evd_sheet_block *
 static bool has_same_participants(struct evd_sheet_reader *reader, const struct evd_sheet_block *block,
                                   struct evd_text outcome) {
     static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("different"), EVD_TEXT_INIT("Different participants, and each arm has this many")},
-        {EVD_TEXT_INIT("same"), EVD_TEXT_INIT("The same participants, as before and after")}};
+        OPTION("different", "Different participants, and each arm has this many"),
+        OPTION("same", "The same participants, as before and after")};
     const struct evd_sheet_column *size = shared_size(block);
     if (!evd_sheet_has_sent_recipes(reader) || size == NULL) return false;
     const struct evd_text id = evd_sheet_question_id(reader, "paired", outcome), *asked = evd_sheet_asked(reader, id);
     if (asked != NULL) return equals(*asked, "same");
-    const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text =
-            evd_text_print(reader->arena, EVD_TEXT_FMT ": both arms have the n in “" EVD_TEXT_FMT "”. Who is in them?",
-                           EVD_TEXT_ARG(outcome), EVD_TEXT_ARG(size->name)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true,
-        .outcome = outcome};
-    if (!equals(evd_sheet_ask(reader, question), "same")) return false;
+    const struct evd_imported_question question = {.id = id, DOUBT(options, 0), .outcome = outcome};
+    const struct evd_text answer =
+        evd_sheet_askf(reader, question, EVD_TEXT_FMT ": both arms have the n in “" EVD_TEXT_FMT "”. Who is in them?",
+                       EVD_TEXT_ARG(outcome), EVD_TEXT_ARG(size->name));
+    if (!equals(answer, "same")) return false;
     struct evd_imported_omission *omission = evd_sheet_add_omission(reader);
     if (omission != NULL)
         *omission = (struct evd_imported_omission){

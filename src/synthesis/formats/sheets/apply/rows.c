@@ -127,26 +127,15 @@ static const char *skip_reason(const struct evd_result_sheet *sheet, const struc
 
 /* A lone text above some rows may be their outcome or their subgroup. */
 static void take_section(struct evd_sheet_reader *reader, struct evd_sheet_place *place, struct evd_text *subgroup) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("outcome"), EVD_TEXT_INIT("The outcome of the rows below")},
-        {EVD_TEXT_INIT("subgroup"), EVD_TEXT_INIT("A subgroup of studies")},
-        {EVD_TEXT_INIT("note"), EVD_TEXT_INIT("A note, or a study without results")}};
+    static struct evd_imported_option options[] = {OPTION("outcome", "The outcome of the rows below"),
+                                                   OPTION("subgroup", "A subgroup of studies"),
+                                                   OPTION("note", "A note, or a study without results")};
     const struct evd_text text = evd_sheet_name(reader, first_text(place->row));
-    const struct evd_text id = evd_sheet_question_id(reader, "sections", place->sheet->name),
-                          *asked = evd_sheet_asked(reader, id);
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "sections", place->sheet->name),
+                                                   OPTIONS(options)};
     const struct evd_text answer =
-        asked != NULL
-            ? *asked
-            : evd_sheet_ask(
-                  reader,
-                  (struct evd_imported_question){
-                      .id = id,
-                      .topic = EVD_IMPORTED_ASKS_OTHER,
-                      .text = evd_text_print(
-                          reader->arena, EVD_TEXT_FMT " has only “" EVD_TEXT_FMT "”. What are such rows?",
-                          EVD_TEXT_ARG(evd_sheet_where(reader, place->sheet, place->row, NULL)), EVD_TEXT_ARG(text)),
-                      .options = options,
-                      .option_count = EVD_COUNT_OF(options)});
+        evd_sheet_ask_at(reader, place->sheet, place->row, NULL, question,
+                         " has only “" EVD_TEXT_FMT "”. What are such rows?", EVD_TEXT_ARG(text));
     if (equals(answer, "outcome")) place->outcome = text;
     if (equals(answer, "subgroup")) *subgroup = text;
     if (equals(answer, "note")) evd_sheet_omit(reader, place->sheet, place->row, "The row is a note.");
@@ -283,25 +272,17 @@ static void read_lone_label(struct evd_sheet_reader *reader, struct evd_sheet_pl
 /* True also while the question is open. */
 static bool is_taken_as_total(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                               const struct evd_sheet_sums *sums) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("total"), EVD_TEXT_INIT("A total: leave it out")},
-        {EVD_TEXT_INIT("data"), EVD_TEXT_INIT("A study or an arm of its own")}};
+    static struct evd_imported_option options[] = {OPTION("total", "A total: leave it out"),
+                                                   OPTION("data", "A study or an arm of its own")};
     if (!evd_sheet_sums_match(sums, place) || year_in(label_of(reader, place)) != 0) return false;
     const struct evd_text row =
         evd_text_print(reader->arena, EVD_TEXT_FMT "%s%lld", EVD_TEXT_ARG(place->sheet->name),
                        place->sheet->name.size_bytes > 0 ? ":" : "", (long long)place->row->number);
     const struct evd_text id = evd_sheet_question_id(reader, "sum", row);
     if (!evd_sheet_sums_allow_means(sums, place) && evd_sheet_choice(reader, id).size_bytes == 0) return false;
-    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
-    const struct evd_text answer = evd_sheet_ask(
-        reader, (struct evd_imported_question){
-                    .id = id,
-                    .topic = EVD_IMPORTED_ASKS_OTHER,
-                    .text = evd_text_print(reader->arena,
-                                           EVD_TEXT_FMT ": its counts are the sums of the rows above. What is it?",
-                                           EVD_TEXT_ARG(where)),
-                    .options = options,
-                    .option_count = EVD_COUNT_OF(options)});
+    const struct evd_imported_question question = {.id = id, OPTIONS(options)};
+    const struct evd_text answer = evd_sheet_ask_at(reader, place->sheet, place->row, NULL, question,
+                                                    ": its counts are the sums of the rows above. What is it?");
     if (equals(answer, "total")) evd_sheet_omit(reader, place->sheet, place->row, IS_TOTAL);
     return !equals(answer, "data");
 }

@@ -90,9 +90,8 @@ static void complete_unit(const struct survey *survey, struct evd_imported_outco
 
 /* 0 until a person answers. */
 static enum evd_effect_measure ask_for_measure(struct evd_sheet_reader *reader, const struct survey *survey) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("MD"), EVD_TEXT_INIT("One scale: pool mean differences")},
-        {EVD_TEXT_INIT("SMD"), EVD_TEXT_INIT("Several scales: pool standardised mean differences")}};
+    static struct evd_imported_option options[] = {OPTION("MD", "One scale: pool mean differences"),
+                                                   OPTION("SMD", "Several scales: pool standardised mean differences")};
     const struct evd_text name = survey->first->name, id = evd_sheet_question_id(reader, "scales", name);
     const bool are_several = has_several_scales(survey), are_far_apart = has_far_sds(survey);
     const struct evd_text evidence =
@@ -109,57 +108,37 @@ static enum evd_effect_measure ask_for_measure(struct evd_sheet_reader *reader, 
         are_several || survey->has_smd || has_doubted_column(&reader->review, name, "unit|direction");
     /* Lengths of stay can have such SDs on one scale. */
     const bool is_unclear = !proposes_smd && (are_far_apart || has_doubted_column(&reader->review, name, ""));
-    const struct evd_text answer = evd_sheet_ask(
-        reader, (struct evd_imported_question){
-                    .id = id,
-                    .topic = EVD_IMPORTED_ASKS_OTHER,
-                    .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": did all studies use one scale? " EVD_TEXT_FMT,
-                                           EVD_TEXT_ARG(name), EVD_TEXT_ARG(evidence)),
-                    .options = options,
-                    .option_count = EVD_COUNT_OF(options),
-                    .answer = options[are_several].value,
-                    .is_doubt = true,
-                    .outcome = name,
-                    .proposal = is_unclear ? EVD_TEXT("") : options[proposes_smd].value});
+    const struct evd_imported_question question = {.id = id,
+                                                   DOUBT(options, are_several),
+                                                   .outcome = name,
+                                                   .proposal = is_unclear ? EVD_TEXT("") : options[proposes_smd].value};
+    const struct evd_text answer =
+        evd_sheet_askf(reader, question, EVD_TEXT_FMT ": did all studies use one scale? " EVD_TEXT_FMT,
+                       EVD_TEXT_ARG(name), EVD_TEXT_ARG(evidence));
     if (answer.size_bytes == 0 || evd_sheet_choice(reader, id).size_bytes == 0) return 0;
     return equals(answer, "MD") ? EVD_EFFECT_MD : EVD_EFFECT_SMD;
 }
 
 /* A script that sends no recipes is not asked, and gets the final scores as it always has. */
 static bool ask_for_changes(struct evd_sheet_reader *reader, const struct survey *survey) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("final"), EVD_TEXT_INIT("The final scores: the baselines change no number")},
-        {EVD_TEXT_INIT("change"), EVD_TEXT_INIT("The changes, calculated from the baselines")}};
+    static struct evd_imported_option options[] = {OPTION("final", "The final scores: the baselines change no number"),
+                                                   OPTION("change", "The changes, calculated from the baselines")};
     const struct evd_text name = survey->first->name, id = evd_sheet_question_id(reader, "baselines", name);
     const bool is_asked = evd_sheet_has_sent_recipes(reader) && !reader->file->needs_outcome_names;
     if (!is_asked && evd_sheet_choice(reader, id).size_bytes == 0) return false;
-    const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena, EVD_TEXT_FMT " has baselines and final scores. What is pooled?",
-                               EVD_TEXT_ARG(name)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true,
-        .outcome = name};
-    return equals(evd_sheet_ask(reader, question), "change");
+    const struct evd_imported_question question = {.id = id, DOUBT(options, 0), .outcome = name};
+    const struct evd_text answer = evd_sheet_askf(
+        reader, question, EVD_TEXT_FMT " has baselines and final scores. What is pooled?", EVD_TEXT_ARG(name));
+    return equals(answer, "change");
 }
 
 static void offer_measures(struct evd_sheet_reader *reader, struct evd_imported_outcome *outcome) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("RR"), EVD_TEXT_INIT("Risk ratio")},
-                                                   {EVD_TEXT_INIT("OR"), EVD_TEXT_INIT("Odds ratio")},
-                                                   {EVD_TEXT_INIT("RD"), EVD_TEXT_INIT("Risk difference")}};
+    static struct evd_imported_option options[] = {OPTION("RR", "Risk ratio"), OPTION("OR", "Odds ratio"),
+                                                   OPTION("RD", "Risk difference")};
     const struct evd_text id = evd_sheet_question_id(reader, "effect", outcome->name);
+    const struct evd_imported_question question = {.id = id, OPTIONS(options), .answer = options[0].value};
     const struct evd_text answer =
-        evd_sheet_ask(reader, (struct evd_imported_question){
-                                  .id = id,
-                                  .topic = EVD_IMPORTED_ASKS_OTHER,
-                                  .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": as what are its counts pooled?",
-                                                         EVD_TEXT_ARG(outcome->name)),
-                                  .options = options,
-                                  .option_count = EVD_COUNT_OF(options),
-                                  .answer = options[0].value});
+        evd_sheet_askf(reader, question, EVD_TEXT_FMT ": as what are its counts pooled?", EVD_TEXT_ARG(outcome->name));
     if (answer.size_bytes > 0 && evd_sheet_choice(reader, id).size_bytes > 0)
         outcome->measure = equals(answer, "OR") ? EVD_EFFECT_OR : equals(answer, "RD") ? EVD_EFFECT_RD : EVD_EFFECT_RR;
 }

@@ -33,19 +33,13 @@ static struct evd_text bare_name(struct evd_text name, struct evd_arena *arena) 
 }
 
 static bool ask_if_same(struct evd_sheet_reader *reader, struct evd_text name, struct evd_text earlier) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("apart"), EVD_TEXT_INIT("Two outcomes")},
-                                                   {EVD_TEXT_INIT("same"), EVD_TEXT_INIT("One outcome")}};
+    static struct evd_imported_option options[] = {OPTION("apart", "Two outcomes"), OPTION("same", "One outcome")};
     const struct evd_imported_question question = {
-        .id = evd_sheet_question_id(reader, "spelling", name),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena, "Are “" EVD_TEXT_FMT "” and “" EVD_TEXT_FMT "” one outcome?",
-                               EVD_TEXT_ARG(earlier), EVD_TEXT_ARG(name)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true,
-        .proposal = options[1].value};
-    return equals(evd_sheet_ask(reader, question), "same");
+        .id = evd_sheet_question_id(reader, "spelling", name), DOUBT(options, 0), .proposal = options[1].value};
+    const struct evd_text answer =
+        evd_sheet_askf(reader, question, "Are “" EVD_TEXT_FMT "” and “" EVD_TEXT_FMT "” one outcome?",
+                       EVD_TEXT_ARG(earlier), EVD_TEXT_ARG(name));
+    return equals(answer, "same");
 }
 
 struct evd_text evd_sheet_outcome_spelling(struct evd_sheet_reader *reader, struct evd_text name) {

@@ -28,22 +28,15 @@ static struct parts split_label(struct evd_text label) {
 
 static bool ask_if_one_study(struct evd_sheet_reader *reader, struct evd_text earlier, struct evd_text label) {
     static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("apart"), EVD_TEXT_INIT("Count and pool each as a study of its own")},
-        {EVD_TEXT_INIT("same"), EVD_TEXT_INIT("Results of one study: choose between them under the plot")}};
-    const struct evd_text id = EVD_TEXT("suffixes"), *asked = evd_sheet_asked(reader, id);
-    if (asked != NULL) return equals(*asked, "same");
-    const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               "“" EVD_TEXT_FMT "” and “" EVD_TEXT_FMT "” have the same author and year, so they may "
-                               "share participants. What are such rows?",
-                               EVD_TEXT_ARG(earlier), EVD_TEXT_ARG(label)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true};
-    return equals(evd_sheet_ask(reader, question), "same");
+        OPTION("apart", "Count and pool each as a study of its own"),
+        OPTION("same", "Results of one study: choose between them under the plot")};
+    const struct evd_imported_question question = {.id = EVD_TEXT("suffixes"), DOUBT(options, 0)};
+    const struct evd_text answer =
+        evd_sheet_askf(reader, question,
+                       "“" EVD_TEXT_FMT "” and “" EVD_TEXT_FMT
+                       "” have the same author and year, so they may share participants. What are such rows?",
+                       EVD_TEXT_ARG(earlier), EVD_TEXT_ARG(label));
+    return equals(answer, "same");
 }
 
 void evd_sheet_find_suffixes(struct evd_sheet_reader *reader) {

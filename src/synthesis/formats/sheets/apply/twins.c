@@ -7,26 +7,18 @@ enum { MOST_DOUBTS = 20, MANY_EVENTS = 10, MANY_PARTICIPANTS = 50 };
 
 static bool ask_if_twice(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                          struct evd_text earlier) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("keep"), EVD_TEXT_INIT("They are different studies")},
-        {EVD_TEXT_INIT("skip"), EVD_TEXT_INIT("They were entered twice: leave out the later row")}};
+    static struct evd_imported_option options[] = {OPTION("keep", "They are different studies"),
+                                                   OPTION("skip", "They were entered twice: leave out the later row")};
     const struct evd_text id = evd_sheet_question_id(reader, "twice", place->label),
                           *asked = evd_sheet_asked(reader, id);
     if (asked != NULL) return equals(*asked, "skip");
     if (reader->twin_doubts++ >= MOST_DOUBTS && evd_sheet_choice(reader, id).size_bytes == 0) return false;
-    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
-    const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT ": " EVD_TEXT_FMT " has the same numbers as " EVD_TEXT_FMT
-                                            ". What are these rows?",
-                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(place->label), EVD_TEXT_ARG(earlier)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true};
-    return equals(evd_sheet_ask(reader, question), "skip");
+    const struct evd_imported_question question = {.id = id, DOUBT(options, 0)};
+    const struct evd_text answer =
+        evd_sheet_ask_at(reader, place->sheet, place->row, NULL, question,
+                         ": " EVD_TEXT_FMT " has the same numbers as " EVD_TEXT_FMT ". What are these rows?",
+                         EVD_TEXT_ARG(place->label), EVD_TEXT_ARG(earlier));
+    return equals(answer, "skip");
 }
 
 static bool has_large_counts(const struct evd_sheet_result *results, size_t count) {

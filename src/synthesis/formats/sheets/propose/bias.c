@@ -81,23 +81,18 @@ static bool runs_against_domains(const struct evd_result_sheet *sheet, const str
 
 /* `answer` is what a script gets. */
 static bool ask_if_risk(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, struct evd_text columns,
-                        const char *answer, const char *proposal) {
+                        const char *assumed, const char *proposal) {
     static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("risk"), EVD_TEXT_INIT("A high risk of bias")},
-        {EVD_TEXT_INIT("other"),
-         EVD_TEXT_INIT("Something else, such as high quality or a concern about applicability")}};
-    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, NULL);
-    const struct evd_imported_question question = {
-        .id = evd_sheet_question_id(reader, "ratings", sheet->name),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": what does High mean under " EVD_TEXT_FMT "?",
-                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(columns)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = evd_text_from(answer),
-        .is_doubt = true,
-        .proposal = evd_text_from(proposal)};
-    return equals(evd_sheet_ask(reader, question), "risk");
+        OPTION("risk", "A high risk of bias"),
+        OPTION("other", "Something else, such as high quality or a concern about applicability")};
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "ratings", sheet->name),
+                                                   OPTIONS(options),
+                                                   .answer = evd_text_from(assumed),
+                                                   .is_doubt = true,
+                                                   .proposal = evd_text_from(proposal)};
+    const struct evd_text answer = evd_sheet_ask_at(
+        reader, sheet, NULL, NULL, question, ": what does High mean under " EVD_TEXT_FMT "?", EVD_TEXT_ARG(columns));
+    return equals(answer, "risk");
 }
 
 static void demote(const struct evd_result_sheet *sheet, struct evd_sheet_column *column) {

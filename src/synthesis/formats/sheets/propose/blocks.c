@@ -405,7 +405,7 @@ void evd_sheet_group_columns(struct evd_sheet_reader *reader, struct evd_result_
 }
 
 void evd_sheet_ask_about_lone_arm(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("yes"), EVD_TEXT_INIT("There is no other arm")}};
+    static struct evd_imported_option options[] = {OPTION("yes", "There is no other arm")};
     size_t group = 0;
     for (const struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count;
          column++) {
@@ -416,16 +416,11 @@ void evd_sheet_ask_about_lone_arm(struct evd_sheet_reader *reader, const struct 
         group = column->group;
     }
     if (group == 0) return;
-    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, NULL);
-    (void)evd_sheet_ask(
-        reader,
-        (struct evd_imported_question){
-            .id = evd_sheet_question_id(reader, "oneArm", sheet->name),
-            .topic = EVD_IMPORTED_ASKS_OTHER,
-            .text = evd_text_print(reader->arena,
-                                   EVD_TEXT_FMT ": “" EVD_TEXT_FMT "” is the only arm that was found. If other columns "
-                                                "hold another arm’s results, correct their meanings.",
-                                   EVD_TEXT_ARG(where), EVD_TEXT_ARG(sheet->groups[group].name)),
-            .options = options,
-            .option_count = 1});
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "oneArm", sheet->name),
+                                                   OPTIONS(options)};
+    (void)evd_sheet_ask_at(
+        reader, sheet, NULL, NULL, question,
+        ": “" EVD_TEXT_FMT
+        "” is the only arm that was found. If other columns hold another arm’s results, correct their meanings.",
+        EVD_TEXT_ARG(sheet->groups[group].name));
 }

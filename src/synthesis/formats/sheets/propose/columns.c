@@ -207,24 +207,19 @@ void evd_sheet_ignore_spare_columns(const struct evd_sheet_reader *reader, struc
 
 /* People hide what they have withdrawn, but also what is only in the way. */
 static void ask_about_hidden(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("keep"), EVD_TEXT_INIT("Read them like the others")},
-                                                   {EVD_TEXT_INIT("skip"), EVD_TEXT_INIT("Leave them out")}};
+    static struct evd_imported_option options[] = {OPTION("keep", "Read them like the others"),
+                                                   OPTION("skip", "Leave them out")};
     const struct evd_sheet_column *first = NULL;
     EACH_COLUMN(column, sheet)
     if (first == NULL && column->is_hidden && evd_holds_value(column->role) && column->filled > 0 &&
         evd_sheet_chosen_meaning(reader, sheet, column).size_bytes == 0)
         first = column;
     if (first == NULL) return;
-    const struct evd_imported_question question = {
-        .id = evd_sheet_question_id(reader, "hiddenColumns", sheet->name),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena, EVD_TEXT_FMT " is hidden. Do hidden columns of numbers count?",
-                               EVD_TEXT_ARG(evd_sheet_where(reader, sheet, NULL, first))),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true};
-    if (!equals(evd_sheet_ask(reader, question), "skip")) return;
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "hiddenColumns", sheet->name),
+                                                   DOUBT(options, 0)};
+    const struct evd_text answer =
+        evd_sheet_ask_at(reader, sheet, NULL, first, question, " is hidden. Do hidden columns of numbers count?");
+    if (!equals(answer, "skip")) return;
     EACH_COLUMN(column, sheet) {
         if (!column->is_hidden || !evd_holds_number(column->role)) continue;
         column->role = EVD_HOLDS_IGNORE;

@@ -188,24 +188,19 @@ static void doubt_column(struct evd_sheet_reader *reader, const struct evd_resul
 
 static void ask_about_rest(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, struct evd_text id,
                            const struct evd_sheet_column *example, size_t count, bool is_doubt) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("describe"), EVD_TEXT_INIT("They only describe the studies")}};
+    static struct evd_imported_option options[] = {OPTION("describe", "They only describe the studies")};
     const struct evd_text where = evd_sheet_where(reader, sheet, NULL, example);
-    (void)evd_sheet_ask(
-        reader,
-        (struct evd_imported_question){
-            .id = id,
-            .topic = EVD_IMPORTED_ASKS_OTHER,
-            .text = evd_text_print(
-                reader->arena,
-                "Rows that would be pooled differ in %zu other column%s, such as " EVD_TEXT_FMT
-                ". If one holds the outcome, scale, spread, direction, time or an exclusion, correct its meaning.",
-                count, count == 1 ? "" : "s", EVD_TEXT_ARG(where)),
-            .options = options,
-            .option_count = 1,
-            .answer = options[0].value,
-            .is_doubt = is_doubt,
-            .proposal = count == 1 || evd_sheet_has_sent_recipes(reader) ? options[0].value : EVD_TEXT("")});
+    const struct evd_imported_question question = {
+        .id = id,
+        OPTIONS(options),
+        .answer = options[0].value,
+        .is_doubt = is_doubt,
+        .proposal = count == 1 || evd_sheet_has_sent_recipes(reader) ? options[0].value : EVD_TEXT("")};
+    (void)evd_sheet_askf(
+        reader, question,
+        "Rows that would be pooled differ in %zu other column%s, such as " EVD_TEXT_FMT
+        ". If one holds the outcome, scale, spread, direction, time or an exclusion, correct its meaning.",
+        count, count == 1 ? "" : "s", EVD_TEXT_ARG(where));
 }
 
 /*

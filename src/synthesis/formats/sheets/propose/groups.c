@@ -199,22 +199,15 @@ static bool has_extended_size(const struct evd_result_sheet *sheet, const struct
 
 static bool ask_if_arms(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                         const struct evd_sheet_column *const pair[2]) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("outcomes"), EVD_TEXT_INIT("Two outcomes")},
-                                                   {EVD_TEXT_INIT("arms"), EVD_TEXT_INIT("Two arms")}};
+    static struct evd_imported_option options[] = {OPTION("outcomes", "Two outcomes"), OPTION("arms", "Two arms")};
     const struct evd_text first = evd_sheet_where(reader, sheet, NULL, pair[0]),
                           second = evd_sheet_where(reader, sheet, NULL, pair[1]);
     const struct evd_imported_question question = {
-        .id = evd_sheet_question_id(reader, "pair", sheet->name),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT " and " EVD_TEXT_FMT " each have their own participants. What are they?",
-                               EVD_TEXT_ARG(first), EVD_TEXT_ARG(second)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true,
-        .proposal = options[1].value};
-    return equals(evd_sheet_ask(reader, question), "arms");
+        .id = evd_sheet_question_id(reader, "pair", sheet->name), DOUBT(options, 0), .proposal = options[1].value};
+    const struct evd_text answer = evd_sheet_askf(
+        reader, question, EVD_TEXT_FMT " and " EVD_TEXT_FMT " each have their own participants. What are they?",
+        EVD_TEXT_ARG(first), EVD_TEXT_ARG(second));
+    return equals(answer, "arms");
 }
 
 /* Two means of no arm, with sizes under longer headings. Release 0.6.0 read two outcomes. False if there are none. */

@@ -66,20 +66,16 @@ void evd_sheet_match_heading_units(struct evd_sheet_reader *reader, struct evd_r
 
 static bool ask_if_arms(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                         const struct evd_sheet_column *a, const struct evd_sheet_column *b) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("units"), EVD_TEXT_INIT("Different units: do not compare the arms")},
-        {EVD_TEXT_INIT("arms"), EVD_TEXT_INIT("The names of the arms: compare them")}};
+    static struct evd_imported_option options[] = {OPTION("units", "Different units: do not compare the arms"),
+                                                   OPTION("arms", "The names of the arms: compare them")};
     const struct evd_text first = evd_sheet_where(reader, sheet, NULL, a),
                           second = evd_sheet_where(reader, sheet, NULL, b);
-    const struct evd_imported_question question = {
-        .id = evd_sheet_question_id(reader, "powers", sheet->name),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT " and " EVD_TEXT_FMT " differ in words with a power. What are these?",
-                               EVD_TEXT_ARG(first), EVD_TEXT_ARG(second)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options)};
-    return equals(evd_sheet_ask(reader, question), "arms");
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "powers", sheet->name),
+                                                   OPTIONS(options)};
+    const struct evd_text answer = evd_sheet_askf(
+        reader, question, EVD_TEXT_FMT " and " EVD_TEXT_FMT " differ in words with a power. What are these?",
+        EVD_TEXT_ARG(first), EVD_TEXT_ARG(second));
+    return equals(answer, "arms");
 }
 
 static bool is_arm_value(const struct evd_sheet_column *column) {

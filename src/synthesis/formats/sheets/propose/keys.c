@@ -134,28 +134,22 @@ static bool looks_like_key(const struct evd_result_sheet *sheet, const struct ex
 
 static bool ask_if_key(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, const struct list *list,
                        const struct evd_sheet_column *explained) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("read"), EVD_TEXT_INIT("It describes the rows that it stands in")},
-        {EVD_TEXT_INIT("ignore"), EVD_TEXT_INIT("It is a key or another list: leave it out")}};
-    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, &sheet->columns[list->column]),
-                          evidence = explained == NULL
-                                         ? EVD_TEXT("")
-                                         : evd_text_print(reader->arena, ", and lists the values of column %zu",
-                                                          explained->index + 1);
+    static struct evd_imported_option options[] = {OPTION("read", "It describes the rows that it stands in"),
+                                                   OPTION("ignore", "It is a key or another list: leave it out")};
+    const struct evd_text evidence =
+        explained == NULL ? EVD_TEXT("")
+                          : evd_text_print(reader->arena, ", and lists the values of column %zu", explained->index + 1);
     const struct evd_imported_question question = {
         .id = evd_text_print(reader->arena, "key:" EVD_TEXT_FMT "%s%zu", EVD_TEXT_ARG(sheet->name),
                              sheet->name.size_bytes > 0 ? ":" : "", list->column + 1),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(
-            reader->arena, EVD_TEXT_FMT " fills only rows %lld to %lld" EVD_TEXT_FMT ". Is it a key beside the table?",
-            EVD_TEXT_ARG(where), (long long)sheet->rows[list->rows.first].number,
-            (long long)sheet->rows[list->rows.end - 1].number, EVD_TEXT_ARG(evidence)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[explained != NULL].value,
-        .is_doubt = true,
+        DOUBT(options, explained != NULL),
         .proposal = explained != NULL ? options[1].value : EVD_TEXT("")};
-    return equals(evd_sheet_ask(reader, question), "ignore");
+    const struct evd_text answer =
+        evd_sheet_ask_at(reader, sheet, NULL, &sheet->columns[list->column], question,
+                         " fills only rows %lld to %lld" EVD_TEXT_FMT ". Is it a key beside the table?",
+                         (long long)sheet->rows[list->rows.first].number,
+                         (long long)sheet->rows[list->rows.end - 1].number, EVD_TEXT_ARG(evidence));
+    return equals(answer, "ignore");
 }
 
 static void leave_out(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet, const struct list *list) {

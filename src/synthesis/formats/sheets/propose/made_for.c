@@ -82,19 +82,18 @@ static bool has_heading(const struct evd_result_sheet *sheet, struct evd_text fo
  */
 static bool is_accepted(struct evd_sheet_reader *reader, const struct evd_recipe *recipe, struct evd_recipe_pair now,
                         struct evd_text former, bool has_moved) {
-    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("right"), EVD_TEXT_INIT("It is still right")}};
+    static struct evd_imported_option options[] = {OPTION("right", "It is still right")};
     const struct evd_imported_question question = {
         .id = evd_sheet_question_id(reader, "changed", evd_text_print(reader->arena, "%zu", recipe->number + 1)),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               "Recipe %zu was made for a file in which %s " EVD_TEXT_FMT " was “" EVD_TEXT_FMT
-                               "”. Here it is “" EVD_TEXT_FMT "”. Correct the recipe, or say that it is still right.",
-                               recipe->number + 1, is_digit(now.value.bytes[0]) ? "row" : "column",
-                               EVD_TEXT_ARG(now.value), EVD_TEXT_ARG(kept(former)), EVD_TEXT_ARG(now.meaning)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
+        OPTIONS(options),
         .is_doubt = !has_moved};
-    return evd_sheet_ask(reader, question).size_bytes > 0;
+    const struct evd_text answer =
+        evd_sheet_askf(reader, question,
+                       "Recipe %zu was made for a file in which %s " EVD_TEXT_FMT " was “" EVD_TEXT_FMT
+                       "”. Here it is “" EVD_TEXT_FMT "”. Correct the recipe, or say that it is still right.",
+                       recipe->number + 1, is_digit(now.value.bytes[0]) ? "row" : "column", EVD_TEXT_ARG(now.value),
+                       EVD_TEXT_ARG(kept(former)), EVD_TEXT_ARG(now.meaning));
+    return answer.size_bytes > 0;
 }
 
 void evd_sheet_check_made_for(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,

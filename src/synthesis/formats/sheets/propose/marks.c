@@ -18,24 +18,17 @@ static struct evd_text marked_text(const struct evd_sheet_row *row, const struct
 
 static bool asks_to_keep(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                          const struct evd_sheet_row *row, const struct evd_sheet_column *column) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("marks"), EVD_TEXT_INIT("Footnote marks: leave them out")},
-        {EVD_TEXT_INIT("keep"), EVD_TEXT_INIT("Part of the text: keep it")}};
-    const struct evd_text where = evd_sheet_where(reader, sheet, row, column),
-                          shown = evd_text_cut(marked_text(row, column), SHOWN_BYTES);
-    const struct evd_imported_question question = {
-        .id =
-            evd_text_print(reader->arena, "raised:" EVD_TEXT_FMT ":%zu", EVD_TEXT_ARG(sheet->name), column->index + 1),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT ": “" EVD_TEXT_FMT "” has raised text. What is such text in this column?",
-                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(shown)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[0].value,
-        .is_doubt = true,
-        .proposal = options[0].value};
-    return equals(evd_sheet_ask(reader, question), "keep");
+    static struct evd_imported_option options[] = {OPTION("marks", "Footnote marks: leave them out"),
+                                                   OPTION("keep", "Part of the text: keep it")};
+    const struct evd_text shown = evd_text_cut(marked_text(row, column), SHOWN_BYTES);
+    const struct evd_imported_question question = {.id = evd_text_print(reader->arena, "raised:" EVD_TEXT_FMT ":%zu",
+                                                                        EVD_TEXT_ARG(sheet->name), column->index + 1),
+                                                   DOUBT(options, 0),
+                                                   .proposal = options[0].value};
+    const struct evd_text answer = evd_sheet_ask_at(
+        reader, sheet, row, column, question, ": “" EVD_TEXT_FMT "” has raised text. What is such text in this column?",
+        EVD_TEXT_ARG(shown));
+    return equals(answer, "keep");
 }
 
 /* Not a heading, a number or a word for a missing value. */

@@ -416,22 +416,13 @@ static void add_names_of_tables(struct evd_sheet_reader *reader) {
 }
 
 void evd_sheet_finish_proposals(struct evd_sheet_reader *reader) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("confirm"), EVD_TEXT_INIT("Each has the right columns")}};
+    static struct evd_imported_option options[] = {OPTION("confirm", "Each has the right columns")};
     if (reader->recipes.count < 2) return;
     /* An existing form lists its outcomes, and the headings name those. */
     if (!reader->file->needs_outcome_names) add_names_of_tables(reader);
-    (void)evd_sheet_ask(
-        reader, (struct evd_imported_question){
-                    .id = EVD_TEXT("recipes"),
-                    .topic = EVD_IMPORTED_ASKS_OTHER,
-                    .text = evd_text_print(
-                        reader->arena,
-                        "The headings suggest %zu recipes, which say which columns make a result. Are they right?",
-                        reader->recipes.count),
-                    .options = options,
-                    .option_count = EVD_COUNT_OF(options),
-                    .answer = options[0].value,
-                    .is_doubt = true,
-                    .proposal = options[0].value});
+    const struct evd_imported_question question = {
+        .id = EVD_TEXT("recipes"), DOUBT(options, 0), .proposal = options[0].value};
+    (void)evd_sheet_askf(reader, question,
+                         "The headings suggest %zu recipes, which say which columns make a result. Are they right?",
+                         reader->recipes.count);
 }

@@ -206,19 +206,13 @@ static struct evd_sheet_column *unnamed_mean_of(const struct evd_result_sheet *s
 
 static bool ask_about_means(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                             const struct evd_sheet_column *first) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("results"), EVD_TEXT_INIT("The means of an outcome")},
-        {EVD_TEXT_INIT("descriptions"), EVD_TEXT_INIT("Descriptions of the participants")}};
-    const struct evd_imported_question question = {
-        .id = evd_sheet_question_id(reader, "means", sheet->name),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena, EVD_TEXT_FMT " has an SD or an SE beside it. What do such columns hold?",
-                               EVD_TEXT_ARG(evd_sheet_where(reader, sheet, NULL, first))),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[1].value,
-        .is_doubt = true};
-    return equals(evd_sheet_ask(reader, question), "results");
+    static struct evd_imported_option options[] = {OPTION("results", "The means of an outcome"),
+                                                   OPTION("descriptions", "Descriptions of the participants")};
+    const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "means", sheet->name),
+                                                   DOUBT(options, 1)};
+    const struct evd_text answer = evd_sheet_ask_at(reader, sheet, NULL, first, question,
+                                                    " has an SD or an SE beside it. What do such columns hold?");
+    return equals(answer, "results");
 }
 
 /* They are the results if the file has nothing else. Beside other results they may describe the participants. */
@@ -279,27 +273,20 @@ static const struct evd_sheet_column *likely_owner(const struct evd_sheet_reader
 static bool ask_about_spread(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                              const struct evd_sheet_column *spread, const struct evd_sheet_column *owner,
                              const struct evd_sheet_column *other) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("adjacent"), EVD_TEXT_INIT("Yes: read no other column as an estimate")},
-        {EVD_TEXT_INIT("any"), EVD_TEXT_INIT("No: keep the columns as they are read")}};
+    static struct evd_imported_option options[] = {OPTION("adjacent", "Yes: read no other column as an estimate"),
+                                                   OPTION("any", "No: keep the columns as they are read")};
     const struct evd_text id = evd_sheet_question_id(reader, "spreadOwner", sheet->name),
                           *asked = evd_sheet_asked(reader, id);
     if (asked != NULL) return equals(*asked, "adjacent");
-    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, spread),
-                          name = evd_sheet_name(reader, owner->name), other_name = evd_sheet_name(reader, other->name);
+    const struct evd_text name = evd_sheet_name(reader, owner->name), other_name = evd_sheet_name(reader, other->name);
     const bool is_likely = owner + 1 == spread && owner->role == EVD_HOLDS_ESTIMATE && owner->filled >= spread->filled;
     const struct evd_imported_question question = {
-        .id = id,
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(
-            reader->arena, EVD_TEXT_FMT ": does it belong only to “" EVD_TEXT_FMT "”, and not to “" EVD_TEXT_FMT "”?",
-            EVD_TEXT_ARG(where), EVD_TEXT_ARG(name), EVD_TEXT_ARG(other_name)),
-        .options = options,
-        .option_count = EVD_COUNT_OF(options),
-        .answer = options[1].value,
-        .is_doubt = true,
-        .proposal = is_likely ? options[0].value : EVD_TEXT("")};
-    return equals(evd_sheet_ask(reader, question), "adjacent");
+        .id = id, DOUBT(options, 1), .proposal = is_likely ? options[0].value : EVD_TEXT("")};
+    const struct evd_text answer =
+        evd_sheet_ask_at(reader, sheet, NULL, spread, question,
+                         ": does it belong only to “" EVD_TEXT_FMT "”, and not to “" EVD_TEXT_FMT "”?",
+                         EVD_TEXT_ARG(name), EVD_TEXT_ARG(other_name));
+    return equals(answer, "adjacent");
 }
 
 /* In `Control mean difference, Effect direction, Hedges' g, SE`, the first two would be pooled with the SE of g. */

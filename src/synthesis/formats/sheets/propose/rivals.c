@@ -21,15 +21,14 @@ bool evd_sheet_prefers_rival(struct evd_sheet_reader *reader, const struct evd_r
         .id = evd_text_print(reader->arena, EVD_TEXT_FMT ":%zu:%zu",
                              EVD_TEXT_ARG(evd_sheet_question_id(reader, "which", sheet->name)), pair[0]->index + 1,
                              pair[1]->index + 1),
-        .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text =
-            evd_text_print(reader->arena, EVD_TEXT_FMT " and " EVD_TEXT_FMT " both mean “%s”. Which one is used?",
-                           EVD_TEXT_ARG(options[0].label), EVD_TEXT_ARG(options[1].label), evd_role_label(used->role)),
         .options = options,
         .option_count = 2,
         .answer = options[!is_first].value,
         .is_doubt = true};
-    return evd_text_equal(evd_sheet_ask(reader, question), options[is_first].value);
+    const struct evd_text answer =
+        evd_sheet_askf(reader, question, EVD_TEXT_FMT " and " EVD_TEXT_FMT " both mean “%s”. Which one is used?",
+                       EVD_TEXT_ARG(options[0].label), EVD_TEXT_ARG(options[1].label), evd_role_label(used->role));
+    return evd_text_equal(answer, options[is_first].value);
 }
 
 /* The others are joined, or each column has an effect of its own. */
