@@ -66,7 +66,7 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await visit(page, 'Overview');
   await sees(page, '1 rating is outdated');
   await visit(page, 'Checks');
-  await click(page, 'Open the summary of findings');
+  await click(page, 'Review the rating');
   await sees(row(page, 'Death'), 'Moderate (outdated)');
   await audit(page, 'findings-outdated');
   await click(page, 'Review Death at 12 weeks');

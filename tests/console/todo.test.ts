@@ -174,7 +174,7 @@ const CASES: Record<TodoKind, Case | null> = {
       await body(review.admin.ask('PUT', path, { body: draft }));
       return { review };
     },
-    remedy: control(/^Dismiss/),
+    remedy: control('Open the comparison'),
   },
   outdated: {
     async arrange() {
@@ -227,7 +227,7 @@ const CASES: Record<TodoKind, Case | null> = {
       );
       return { review };
     },
-    remedy: control(/^Dismiss/),
+    remedy: (page) => page.locator('.problem .primary'),
   },
   ratings: {
     async arrange() {

@@ -197,6 +197,7 @@ story('additions that only a reconciler can enter lead to the comparisons', asyn
   await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: [] }));
   await askForAdditions(review);
   const lead = await open(review.admin, `/projects/${review.project}/checks`);
+  await click(lead, 'More for the checks › List the unfinished work');
   await click(lead, 'Add what is new');
   await click(lead, 'Open the comparisons');
   await lead.getByRole('main').locator('a[href*="/reconcile/"]').waitFor();
