@@ -28,12 +28,12 @@ static void visit_source(struct evd_flow_walk *walk, const void *record) {
 
 static void rewind_operation(struct evd_flow_walk *walk, struct evd_operation *operation) {
     const struct evd_operation *undo;
-    if (!had_happened(walk, operation->finished_at)) operation->status = evd_name_of(EVD_OPERATION_RUNNING);
     if (operation->kind.value != EVD_OPERATION_IMPORT) return;
     EVD_WANT(walk->call, OPERATION, operation->undone_by, &undo);
     evd_reader_fetch(walk->call);
     const struct evd_undo_state state =
         evd_undo_state_read(walk->call, operation, undo, evd_stamp_ms(walk->time.searches));
+    if (!had_happened(walk, operation->finished_at)) operation->status = evd_name_of(EVD_OPERATION_RUNNING);
     operation->undone_by = state.undo == NULL ? evd_uuid_nil() : state.undo->base.id;
     operation->is_partly_undone = state.was_stopped;
     if (state.is_undone_since) EVD_LIST_PUT(walk->arena, walk->undone_since, NULL, &operation->base.id);

@@ -33,11 +33,12 @@ struct evd_undo_state evd_undo_state_read(struct evd_call *call, const struct ev
 }
 
 /*
- * When a batch was applied, which is its last write. A stamp can be ahead of the clock, so the operation's end caps it.
+ * When a batch was applied, which is its last write unless it was rolled back. A stamp can be ahead of the clock, so
+ * the operation's end caps it.
  */
 static int64_t applied_ms(const struct evd_operation *operation, const struct evd_import_batch *batch) {
-    const int64_t stamp_ms = evd_stamp_ms(batch->base.stamp);
-    return stamp_ms < operation->finished_at ? stamp_ms : operation->finished_at;
+    const int64_t stamp_ms = batch->applied_at != 0 ? batch->applied_at : evd_stamp_ms(batch->base.stamp);
+    return operation->finished_at == 0 || stamp_ms < operation->finished_at ? stamp_ms : operation->finished_at;
 }
 
 struct past_import {
@@ -71,9 +72,15 @@ static const bool *read_gone(struct evd_call *call, const struct past_import *pa
     return is_gone;
 }
 
+/* A refused import reports matches also for the batches that it never applied. */
+static bool had_citations(const struct past_import *past, const struct evd_import_batch *batch) {
+    return batch != NULL && (past->operation->status.value == EVD_OPERATION_SUCCEEDED ||
+                             (batch->applied_at != 0 && batch->rolled_back_at > past->end_ms));
+}
+
 /*
- * Rebuilds the citations of batch `number` that an undo has deleted, and returns how many. An undo deletes only the
- * citations of matched rows, and not those that were split off or whose study was locked.
+ * Rebuilds the citations of batch `number` that an undo or a rollback has deleted, and returns how many. An undo
+ * deletes only the citations of matched rows, and not those that were split off or whose study was locked.
  */
 static size_t read_deleted(struct evd_call *call, const struct past_import *past, int64_t number,
                            struct evd_citation **ret_deleted) {
@@ -81,8 +88,9 @@ static size_t read_deleted(struct evd_call *call, const struct past_import *past
     const struct evd_import_batch *batch;
     EVD_WANT(call, IMPORT_BATCH, evd_import_batch_id(import->base.id, (uint64_t)number), &batch);
     evd_reader_fetch(call);
-    const size_t row_count = batch == NULL ? 0 : batch->rows.count;
-    const bool *is_gone = batch == NULL ? NULL : read_gone(call, past, batch);
+    if (!had_citations(past, batch)) return 0;
+    const size_t row_count = batch->rows.count;
+    const bool *is_gone = read_gone(call, past, batch);
     const struct evd_citation **stored = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, row_count);
     struct evd_citation *matches = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_citation, row_count);
     size_t match_count = 0, deleted_count = 0;
@@ -115,7 +123,7 @@ void evd_deleted_citations_visit(struct evd_call *call, evd_uuid import, int64_t
     if (operation->is_partly_undone) past.undo_count = evd_import_undos_read(call, import, &past.undos);
     for (int64_t number = 0; number < operation->batch_count; number++) {
         const struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        struct evd_citation *deleted;
+        struct evd_citation *deleted = NULL;
         const size_t count = read_deleted(call, &past, number, &deleted);
         for (size_t i = 0; i < count; i++)
             if (deleted[i].added_at <= end_ms) visit(context, &deleted[i]);

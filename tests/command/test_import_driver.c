@@ -207,6 +207,41 @@ START_TEST(a_row_that_now_hits_two_studies_turns_the_import_back_and_what_was_to
 }
 END_TEST
 
+START_TEST(the_flow_of_every_moment_stays_the_same_when_an_import_rolls_back) {
+    enum { MOST_MOMENTS = 100 };
+    int64_t moments[MOST_MOMENTS];
+    json_t *flows[MOST_MOMENTS];
+    size_t count = 0;
+    begin();
+    add_studies("{'title':'T1','doi':'10.1/1'},{'title':'T2','doi':'10.1/2'}");
+    char *csv = csv_with_both(ROWS - 1, "10.1/x", "9");
+    evd_uuid import = begun(csv, plain);
+    for (unsigned batch = 0; batch < 2; batch++)
+        ck_assert(imports_step_until(&imports, &evd_command_judge_import_batch));
+    add_studies("{'doi':'10.1/x'},{'pmid':'9'}");
+    for (; imports_step(&imports); count++) {
+        ck_assert_uint_lt(count, MOST_MOMENTS);
+        moments[count] = imports_moment(&imports);
+        flows[count] = imports_flow_at(&imports, moments[count]);
+    }
+    struct reply seen = imports_look(&imports, import);
+    ck_assert_str_eq(text_of(&seen, "status"), "refused");
+    ck_assert_int_eq(count_of(&seen, "removed"), 998);
+    imports_close(&imports);
+    house_restart(&house); /* empties the cache */
+    imports_open(&imports, &house);
+    for (size_t i = 0; i < count; i++) {
+        json_t *later = imports_flow_at(&imports, moments[i]);
+        ck_assert_msg(json_equal(later, flows[i]), "the flow of moment %zu has changed", i);
+        json_decref(later);
+        json_decref(flows[i]);
+    }
+    reply_done(&seen);
+    free(csv);
+    end();
+}
+END_TEST
+
 /* Whoever asked may not any more. */
 
 static const char *const lesser_roles[] = {"", "\"reviewer\""};
@@ -498,6 +533,7 @@ EVD_TEST_MAIN("commands: import driver", two_imports_at_once_cannot_both_take_a_
               who_inherits_goes_on_with_what_another_had_begun_or_had_taken_from_it,
               whoever_takes_over_goes_on_and_a_late_step_of_the_other_changes_nothing,
               an_import_stopped_between_any_two_moves_ends_after_a_restart_with_every_row_once,
+              the_flow_of_every_moment_stays_the_same_when_an_import_rolls_back,
               an_undo_stopped_between_any_two_moves_ends_after_a_restart,
               projects_take_turns_a_step_each_and_within_one_operations_end_in_their_order,
               an_operation_that_cannot_be_read_is_left_alone_and_the_others_go_on,

@@ -197,6 +197,35 @@ void imports_expect_sound(struct imports *imports) {
     streamed_done(&lines);
 }
 
+int64_t imports_moment(struct imports *imports) {
+    enum { GAP_MS = 10 };
+    evd_test_clock_advance(&imports->house->clock, GAP_MS);
+    const int64_t now_ms = imports->house->clock.wall_ms;
+    evd_test_clock_advance(&imports->house->clock, GAP_MS);
+    return now_ms;
+}
+
+json_t *imports_flow_at(struct imports *imports, int64_t as_of_ms) {
+    enum { MOST_PARAMETERS = 16 };
+    struct house *house = imports->house;
+    const struct evd_command *command = &evd_command_get_flow;
+    struct asked *asked = asked_new(house, command, session_ids(house), house->admin, evd_uuid_nil(), NULL);
+    struct evd_argument arguments[MOST_PARAMETERS] = {0};
+    char time[EVD_TIME_TEXT_BYTES + 1];
+    evd_time_format(as_of_ms, time);
+    struct evd_text text = evd_text_from(time);
+    for (size_t i = 0; command->query[i] != NULL; i++)
+        if (strcmp(command->query[i]->name, "asOf") == 0)
+            arguments[i] = (struct evd_argument){.texts = &text, .count = 1};
+    asked_call(asked)->arguments = arguments;
+    asked_go(asked);
+    struct reply reply = asked_end(asked);
+    ck_assert_int_eq(reply.code, EVD_OK);
+    json_t *flow = json_incref(json_object_get(reply.body, "flow"));
+    reply_done(&reply);
+    return flow;
+}
+
 char *imports_csv(unsigned first, unsigned count) {
     char *csv = NULL;
     size_t size = 0;

@@ -63,6 +63,12 @@ void imports_expect_sound(struct imports *imports);
 /** Delivers the notices that are due. Verification reports those that a test has left waiting for hours. */
 void notices_deliver(struct house *house);
 
+/** Moves the clock so that nothing else has the time that it returns. */
+int64_t imports_moment(struct imports *imports);
+
+/** The PRISMA flow as of that time. A JSON object, to be freed. */
+json_t *imports_flow_at(struct imports *imports, int64_t as_of_ms);
+
 /** The id a reply carries. */
 evd_uuid imports_id(const struct reply *reply, const char *member);
 

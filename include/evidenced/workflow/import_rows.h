@@ -23,8 +23,8 @@ struct evd_undo_state evd_undo_state_read(struct evd_call *call, const struct ev
                                           const struct evd_operation *named, int64_t end_ms);
 
 /**
- * Call `visit` for each citation that the import had at `end_ms` and that an undo has since deleted. Only the
- * citation's ids and `added_at` are set. Begins a long read.
+ * Call `visit` for each citation that the import had at `end_ms` and that an undo or its rollback has since deleted.
+ * Only the citation's ids and `added_at` are set. Begins a long read.
  */
 void evd_deleted_citations_visit(struct evd_call *call, evd_uuid import, int64_t end_ms,
                                  void (*visit)(void *context, const struct evd_citation *citation), void *context);

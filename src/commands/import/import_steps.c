@@ -186,6 +186,7 @@ static void apply_derive(struct evd_call *call) {
             set_result(call, &results->rows.items[i], &state->rows.items[i].match);
             results->rows.items[i].filled = state->rows.items[i].citation.filled;
         }
+        results->applied_at = call->now_ms;
         operation->phase = evd_name_of(EVD_PHASE_APPLYING);
         operation->next_batch++;
         if (operation->next_batch == operation->batch_count) finish(call, operation);

@@ -123,6 +123,7 @@ static void take_read(struct evd_call *call) {
 
 static void write_results(struct evd_call *call, struct evd_import_batch *results) {
     if (!is_undo(evd_step_of(call))) {
+        results->rolled_back_at = evd_stamp_ms(call->stamp);
         EVD_REPLACE_RECORD(call, import_batch, results);
         return;
     }

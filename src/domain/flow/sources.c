@@ -22,7 +22,10 @@ struct evd_undo_state evd_undo_state_at(const struct evd_operation *import, cons
     }
     state.is_running =
         state.undo != NULL && (state.undo->status.value == EVD_OPERATION_RUNNING || state.undo->finished_at > end_ms);
-    state.is_undone_since = state.undo == NULL && has_later;
+    const bool rolls_back = import->status.value == EVD_OPERATION_RUNNING
+                                ? import->phase.value == EVD_PHASE_UNDOING
+                                : import->status.value == EVD_OPERATION_REFUSED && import->finished_at > end_ms;
+    state.is_undone_since = state.undo == NULL && (has_later || rolls_back);
     return state;
 }
 
@@ -30,6 +33,7 @@ struct evd_source_import evd_source_import_of(const struct evd_operation *import
                                               const struct evd_import_source *source, struct evd_undo_state state) {
     struct evd_operation past = import == NULL ? ((struct evd_operation){0}) : *import;
     past.undone_by = evd_uuid_nil();
+    if (state.is_undone_since) past.status = evd_name_of(EVD_OPERATION_RUNNING); /* it was not refused yet */
     const bool is_undone = state.undo != NULL || !evd_flow_counts_import(&past);
     const struct evd_operation *remover = state.undo != NULL ? state.undo : import;
     const bool has_kept = is_undone && remover != NULL && (remover->stayed > 0 || state.is_running);

@@ -30,7 +30,7 @@ struct evd_undo_state {
     const struct evd_operation *undo; /* the one that the import named then; NULL if it was not undone */
     bool is_running;                  /* that undo had not ended */
     bool was_stopped;                 /* an undo had been stopped before */
-    bool is_undone_since;             /* it was not undone then, and a later undo may have deleted its records */
+    bool is_undone_since; /* it was not undone then, and a later undo or rollback may have deleted its records */
 };
 
 /** undos: borrowed, in any order. The one that the import names, and each that was stopped. Others change nothing. */
