@@ -30,7 +30,7 @@ async function showSection(page: Page, part: RegExp, title: string | RegExp) {
   const folded = outline.getByRole('button', { name: part });
   if ((await folded.getAttribute('aria-expanded')) === 'false') await folded.click();
   await outline.getByRole('link', { name: title }).first().click();
-  await page.locator('.manuscript h2:focus').filter({ hasText: title }).waitFor();
+  await page.locator('.manuscript :is(h2, h3, h4):focus').filter({ hasText: title }).waitFor();
 }
 
 const show = (page: Page, { id }: Section) => page.goto(`${page.url().split('?')[0]}?section=${id}`);
@@ -65,7 +65,14 @@ story('the manuscript leads to its gaps, and downloads with its figures', async 
   await audit(page, 'manuscript');
   await click(page, 'Next gap');
   await page.locator('.manuscript mark').first().waitFor();
-  await showSection(page, /^Methods/, 'Review question');
+  await showSection(page, /^Methods/, 'Software');
+  assert.deepEqual((await page.locator('.manuscript :is(h2, h3)').allInnerTexts()).slice(0, 3), [
+    'Methods',
+    'Review question',
+    'Eligibility criteria',
+  ]);
+  await page.evaluate('scrollTo(0, 0)');
+  await page.locator('.side [aria-current=page]', { hasText: 'Review question' }).waitFor();
   await page.locator('.manuscript mark a[href*="/protocol"]').first().press('Enter');
   await page.getByRole('heading', { name: 'Protocol', level: 1 }).waitFor();
   await page.goBack();

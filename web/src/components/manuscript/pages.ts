@@ -1,9 +1,9 @@
-// A manuscript as the console shows it: one section at a time. Pure.
+// A manuscript as the console shows it: one chapter at a time, such as Methods or an appendix. Pure.
 import { gapsOf, type Parts, type Section } from './model';
 
 export type Part = 'paper' | 'supplement';
 
-/** A section that has text. `above` are the titles of the sections that it is in. */
+/** A section that has text, as the outline lists it. `above` are the titles of the sections that it is in. */
 export type ManuscriptPage = { part: Part; section: Section; above: string[]; gaps: number };
 
 /** An item is a section, a table or a figure. The paper and the supplement each number their references. */
@@ -19,6 +19,20 @@ export function pagesOf(parts: Parts): ManuscriptPage[] {
       return section.blocks.length > 0 ? [{ part, section, above, gaps: gapsOf(section).length }] : [];
     });
   });
+}
+
+/** A section of the first level, and then those below it. */
+export type Chapter = { part: Part; sections: Section[] };
+
+export function chaptersOf(parts: Parts): Chapter[] {
+  const chapters: Chapter[] = [];
+  for (const part of ['paper', 'supplement'] as const)
+    for (const section of parts[part].sections) {
+      const last = chapters.at(-1);
+      if (section.level > 1 && last?.part === part) last.sections.push(section);
+      else chapters.push({ part, sections: [section] });
+    }
+  return chapters.filter(({ sections }) => sections.some(({ blocks }) => blocks.length > 0));
 }
 
 /** The id of the section that shows each anchor. A heading without text leads to the section after it. */

@@ -1,15 +1,16 @@
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { useLocation } from 'wouter-preact';
 import { Icon } from '../../ui/icon';
 import { Badge } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
+import { useSectionInView } from '../../ui/section-in-view';
 import { Into } from '../../ui/slot';
+import { ManuscriptChapter } from './chapter';
 import { AnchorContext } from './jump-link';
-import { listsFindings, shownText, type Parts, type Run } from './model';
+import { listsFindings, shownText, type Parts, type Run, type Section } from './model';
 import { Outline } from './outline';
-import { anchorOf, nextWithGap, pagesOf, sectionsOfAnchors, type ManuscriptPage } from './pages';
-import { ManuscriptSection } from './section';
+import { anchorOf, chaptersOf, nextWithGap, pagesOf, sectionsOfAnchors, type Chapter } from './pages';
 
 type Props = {
   parts: Parts;
@@ -21,28 +22,30 @@ type Props = {
   children?: ComponentChildren;
 };
 
-/** The section that `?section=` names, with the outline in the side list. `?at=` is a table, figure or reference in it. */
+/** The chapter with the section that `?section=` names, and the outline. `?at=` is a table, figure or reference in it. */
 export function PartsView({ parts, gapLink, checksLink, children }: Props) {
   const [path] = useLocation();
   const [{ section: wanted, at: anchor, ...kept }] = useQueryState();
-  const pages = useMemo(() => pagesOf(parts).filter(({ section }) => !checksLink || !listsFindings(section)), [parts]);
+  const isShown = (section: Section) => !checksLink || !listsFindings(section);
+  const pages = useMemo(() => pagesOf(parts).filter(({ section }) => isShown(section)), [parts]);
+  const chapters = useMemo(() => chaptersOf(parts).filter(({ sections }) => sections.every(isShown)), [parts]);
   const anchors = useMemo(() => sectionsOfAnchors(parts), [parts]);
   const id = anchors.get(anchorOf('item', wanted ?? ''));
   const at = Math.max(
     0,
-    pages.findIndex(({ section }) => section.id === id),
+    chapters.findIndex(({ sections }) => sections.some((section) => section.id === id)),
   );
-  const [previous, page, next] = [pages[at - 1], pages[at], pages[at + 1]];
+  const [previous, chapter, next] = [chapters[at - 1], chapters[at], chapters[at + 1]];
+  const headingOf = ({ section }: { section: Section }) => anchorOf('item', section.id);
+  const own = pages.filter(({ section }) => chapter?.sections.includes(section));
+  const inView = useSectionInView(own.map(headingOf), id && anchorOf('item', id), anchor);
+  const page = own.find((each) => headingOf(each) === inView);
   const addressOf = (query: Record<string, string>) =>
     `#${path}?${new URLSearchParams({ ...(kept as object), ...query })}`;
-  const linkTo = ({ section }: ManuscriptPage) => addressOf({ section: section.id });
+  const linkTo = (section: Section) => addressOf({ section: section.id });
+  const titleOf = ({ sections }: Chapter) => shownText(sections[0]!.title);
   const anchorLink = (to: string) => (anchors.has(to) ? addressOf({ section: anchors.get(to)!, at: to }) : undefined);
-  useLayoutEffect(() => {
-    if (!wanted || !page) return;
-    scrollTo(0, 0);
-    document.getElementById(anchor ?? anchorOf('item', page.section.id))?.focus();
-  }, [wanted, anchor]);
-  const withGap = nextWithGap(pages, at);
+  const withGap = page && nextWithGap(pages, pages.indexOf(page));
   return (
     <>
       <Into slot="side">
@@ -53,35 +56,36 @@ export function PartsView({ parts, gapLink, checksLink, children }: Props) {
             <span class="grow">Checks</span> <Badge tone="warn">To fix</Badge>
           </a>
         )}
-        <Outline pages={pages} shown={page} linkTo={linkTo} />
+        <Outline pages={pages} shown={page} linkTo={({ section }) => linkTo(section)} />
       </Into>
       <p class="eyebrow manuscript-place">
-        {[...(page?.above ?? []), 'Written from the review’s records'].map(shownText).join(' · ')}
+        {chapter?.part === 'supplement' && 'Supplement · '}Written from the review’s records
       </p>
       {children}
       <AnchorContext.Provider value={anchorLink}>
-        {page && (
-          <ManuscriptSection
-            key={page.section.id}
-            page={page}
-            references={parts[page.part].references}
+        {chapter && (
+          <ManuscriptChapter
+            key={chapter.sections[0]!.id}
+            chapter={chapter}
+            wanted={id}
+            references={parts[chapter.part].references}
             gapLink={gapLink}
           />
         )}
       </AnchorContext.Provider>
-      <div class="row tight page-foot" role="group" aria-label="Sections">
+      <div class="row tight page-foot" role="group" aria-label="Parts">
         {previous && (
-          <a class="button quiet" href={linkTo(previous)} rel="prev">
-            <Icon name="left" /> {shownText(previous.section.title)}
+          <a class="button quiet" href={linkTo(previous.sections[0]!)} rel="prev">
+            <Icon name="left" /> {titleOf(previous)}
           </a>
         )}
         {next && (
-          <a class="button quiet" href={linkTo(next)} rel="next">
-            {shownText(next.section.title)} <Icon name="right" />
+          <a class="button quiet" href={linkTo(next.sections[0]!)} rel="next">
+            {titleOf(next)} <Icon name="right" />
           </a>
         )}
         {withGap && withGap !== page && (
-          <a class="button" href={linkTo(withGap)}>
+          <a class="button" href={linkTo(withGap.section)}>
             Next gap
           </a>
         )}

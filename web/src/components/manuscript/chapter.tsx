@@ -1,7 +1,7 @@
-// A section of a manuscript as HTML. It needs no query or router. Its styles are in manuscript.css.
+// A chapter of a manuscript as HTML. It needs no query or router. Its styles are in manuscript.css.
 import { useContext } from 'preact/hooks';
 import { ManuscriptFigure } from './figure';
-import { anchorOf, type ManuscriptPage } from './pages';
+import { anchorOf, type Chapter } from './pages';
 import { drawnAtOnce } from './preview';
 import { doiUrl, printable, shownText, type Block, type Figure, type Reference, type Run } from './model';
 import { GapLinkContext, PartContext, Runs } from './runs';
@@ -59,26 +59,34 @@ function Group({ blocks, references, drawn }: { blocks: Block[]; references: Ref
 }
 
 type Props = {
-  page: ManuscriptPage;
+  chapter: Chapter;
+  /** The id of the section that the reader asked for, whose figures come first. */
+  wanted?: string;
   references: Reference[];
   /** The address of the page that fills a gap, if it has one. */
   gapLink?: (gap: Run, sectionId: string) => string | undefined;
 };
 
-export function ManuscriptSection({ page: { part, section }, references, gapLink }: Props) {
-  const { id, title, blocks } = section;
-  const drawn = drawnAtOnce([section]);
+const HEADINGS = ['h2', 'h3', 'h4'] as const;
+
+export function ManuscriptChapter({ chapter: { part, sections }, wanted, references, gapLink }: Props) {
+  const drawn = new Set([...drawnAtOnce(sections), ...drawnAtOnce(sections.filter(({ id }) => id === wanted))]);
   return (
     <article class="manuscript">
       <PartContext.Provider value={part}>
-        <GapLinkContext.Provider value={(gap) => gapLink?.(gap, id)}>
-          <h2 id={anchorOf('item', id)} tabIndex={-1}>
-            {shownText(title)}
-          </h2>
-          {grouped(blocks).map((group) => (
-            <Group blocks={group} references={references} drawn={drawn} />
-          ))}
-        </GapLinkContext.Provider>
+        {sections.map(({ id, level, title, blocks }) => {
+          const Heading = HEADINGS[level - 1] ?? 'h5';
+          return (
+            <GapLinkContext.Provider key={id} value={(gap) => gapLink?.(gap, id)}>
+              <Heading id={anchorOf('item', id)} tabIndex={-1}>
+                {shownText(title)}
+              </Heading>
+              {grouped(blocks).map((group) => (
+                <Group blocks={group} references={references} drawn={drawn} />
+              ))}
+            </GapLinkContext.Provider>
+          );
+        })}
       </PartContext.Provider>
     </article>
   );
