@@ -4,14 +4,17 @@ import type { Page } from 'playwright-core';
 import { deaths, gradedReview, judgement, rateAll, seen, summaryOf } from '../http/support/grade.js';
 import { add } from '../http/support/outcome-form.js';
 import { body } from '../http/support/screening.js';
-import { audit, click, MARKUP, question, sees, textbox, visit } from './browser.js';
+import { audit, click, clickMore, MARKUP, question, sees, textbox, visit } from './browser.js';
 import { press, tabTo } from './keyboard.js';
 import { daemon, open, setUpStories, story } from './stories.js';
+import { paragraphsOf, savedFile } from './word_file.js';
 
 setUpStories();
 
 const DOMAINS = ['Risk of bias', 'Inconsistency', 'Indirectness', 'Imprecision', 'Publication bias'];
 const row = (page: Page, name: string) => page.getByRole('row', { name });
+const openRating = (page: Page, outcome: string) => page.getByRole('button', { name: `Review ${outcome}` }).click();
+const unfoldNotes = (page: Page) => page.getByText('Reasons and assumptions').click();
 
 async function judgeByKeys(page: Page) {
   await tabTo(page.getByRole('combobox', { name: 'Study design' }));
@@ -27,7 +30,7 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   const page = await open(review.admin, `/projects/${review.project}/findings`);
   await click(page, 'Make this table');
   await sees(row(page, 'Death'), '88 fewer per 1,000');
-  await click(page, 'Edit Death at 12 weeks');
+  await clickMore(row(page, 'Death'), 'Edit the outcome');
   const origin = page.getByRole('combobox', { name: 'Take it from' });
   assert.equal(await origin.inputValue(), 'overall');
   await origin.selectOption('stated');
@@ -59,8 +62,10 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await sees(page, 'the result changed while you were rating');
   await sees(bias, 'High: 1 of 5 results');
   await click(page, 'Save the rating');
+  await sees(row(page, 'Death'), 'Down for risk of bias');
+  await page.locator('button:focus', { hasText: 'Moderate' }).waitFor();
+  await unfoldNotes(page);
   await sees(page, `Rated down one level for risk of bias: Not blinded ${MARKUP}.`);
-  await page.locator('button:focus', { hasText: 'Review' }).waitFor();
 
   await add(review, [deaths(18, 30)]);
   await visit(page, 'Overview');
@@ -69,7 +74,7 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await click(page, 'Review the rating');
   await sees(row(page, 'Death'), 'Moderate (outdated)');
   await audit(page, 'findings-outdated');
-  await click(page, 'Review Death at 12 weeks');
+  await openRating(page, 'Death');
   await sees(page, 'Joined the analysis:');
   await click(page, 'Confirm it for this result');
   await sees(row(page, 'Death'), 'Compared with placebo, the drug probably reduces the risk of death slightly');
@@ -91,11 +96,12 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await press(page, 'Save the rating');
   await sees(row(page, 'Pain'), 'Choose the size of the effect');
   await sees(page, '1 row says what it still needs.');
-  await click(page, 'Review Pain at 12 weeks');
+  await openRating(page, 'Pain');
   await page.getByRole('combobox', { name: 'Study design' }).selectOption('robinsI');
   await bias.getByRole('radio', { name: 'Down 3' }).check();
   await bias.getByRole('textbox').fill('Critical confounding');
   await click(page, 'Save the rating');
+  await unfoldNotes(page);
   await sees(page, 'Rated down three levels for risk of bias: Critical confounding.');
   await sees(page, 'Nothing is left to rate.');
   await audit(page, 'findings');
@@ -118,7 +124,7 @@ story("a kept draft takes in a colleague's newer rating, and asks where both cha
     );
   await rate({});
   const page = await open(review.admin, `/projects/${review.project}/findings`);
-  await click(page, 'Review Death at 12 weeks');
+  await openRating(page, 'Death');
   await question(page, 'Imprecision').getByRole('radio', { name: 'Down 1' }).check();
   await question(page, 'Imprecision').getByRole('textbox').fill('Few events: 12');
   await click(page, 'Close');
@@ -126,7 +132,7 @@ story("a kept draft takes in a colleague's newer rating, and asks where both cha
   await rate({ indirectness: [1, 'Only men'] });
   await page.reload();
   await sees(row(page, 'Death'), 'You have unsaved changes');
-  await click(page, 'Review Death at 12 weeks');
+  await openRating(page, 'Death');
   assert.equal(await question(page, 'Indirectness').getByRole('textbox').inputValue(), 'Only men');
 
   await rate({ indirectness: [1, 'Only old men'], imprecision: [2, 'Very wide'] });
@@ -137,10 +143,11 @@ story("a kept draft takes in a colleague's newer rating, and asks where both cha
   await audit(page, 'findings-conflict');
   await click(page, 'Keep mine');
   await click(page, 'Save the rating');
+  await unfoldNotes(page);
   await sees(page, 'Rated down one level for imprecision: Few events: 12.');
   await sees(page, 'Rated down one level for indirectness: Only old men.');
 
-  await click(page, 'Edit Death at 12 weeks');
+  await clickMore(row(page, 'Death'), 'Edit the outcome');
   await page.getByLabel('Smallest important effect').fill('10');
   definition.rows[0]!.followUp = '12 weeks';
   // The rating has stored its phrases as version 2.
@@ -158,14 +165,20 @@ story('the phrases are given once, and the conclusion reads with them', async ()
   const review = await gradedReview(daemon);
   await rateAll(review, { size: 'moderate' });
   const page = await open(review.admin, `/projects/${review.project}/findings`);
-  await click(page, 'Title and wording');
+  await clickMore(page, 'Title and wording');
   await page.getByLabel('Comparator in a sentence').fill('placebo');
   await page.getByLabel('Intervention in a sentence').fill('the drug');
   await audit(page, 'findings-wording');
   await click(page.getByRole('dialog'), 'Save');
   await sees(row(page, 'Death'), 'Compared with placebo, the drug reduces');
-  await click(page, 'Edit Death at 12 weeks');
+  await clickMore(row(page, 'Death'), 'Edit the outcome');
   await page.getByLabel('In a sentence').fill('dying');
   await click(page, 'Save the outcome');
   await sees(row(page, 'Death'), 'Compared with placebo, the drug reduces the risk of dying.');
+
+  const printed = paragraphsOf((await savedFile(page, 'Download')).bytes).map(({ text }) => text);
+  const { columns } = (await summaryOf(review)).tables[0]!;
+  assert.equal(columns.filter((column) => printed.includes(column)).length, 8);
+  await click(page, 'Death at 12 weeks');
+  await page.locator('.plot').waitFor();
 });

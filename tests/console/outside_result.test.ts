@@ -45,6 +45,7 @@ story('an outside result with its figure is rated, reaches Word, and becomes out
   await page.getByRole('combobox', { name: 'Analysis' }).selectOption({ label: 'The network' });
   await page.getByRole('textbox', { name: 'What the studies found' }).fill('Beta may reduce deaths');
   await click(page, 'Save the outcome');
+  await page.getByText('Reasons and assumptions').click();
   await sees(page, 'Another program computed this result. Analysis: The network.');
 
   await visit(page, 'Manuscript');

@@ -1,14 +1,12 @@
 // The rows of the summary of findings that speak for a whole analysis. Pure.
 import type { Schemas } from '@evidenced/client';
+import { COLUMN } from './findings-columns';
 
 export type Conclusion = Schemas['GradeRowView'] & {
   analysisId: string;
   /** The absolute effect with its interval, if there is one for the event that the analysis counts. */
   absolute?: string[];
 };
-
-const EFFECT_COLUMN = 2;
-const DIFFERENCE_COLUMN = 5;
 
 /** Those with a current rating come first. A row of one subgroup has other numbers than its analysis, and is left out. */
 export function conclusionsOf(summary?: Schemas['GradeSummary']): Conclusion[] {
@@ -19,7 +17,7 @@ export function conclusionsOf(summary?: Schemas['GradeSummary']): Conclusion[] {
       const [effect, ...others] = row.effects;
       const hasOneRisk = effect?.per && effect.difference && others.length === 0 && !eventFree;
       return [
-        { ...row, analysisId: row.analysisId, absolute: hasOneRisk ? row.cells[DIFFERENCE_COLUMN]?.lines : undefined },
+        { ...row, analysisId: row.analysisId, absolute: hasOneRisk ? row.cells[COLUMN.difference]?.lines : undefined },
       ];
     }),
   );
@@ -27,4 +25,4 @@ export function conclusionsOf(summary?: Schemas['GradeSummary']): Conclusion[] {
 }
 
 /** As the table prints it: "RR 0.70", and then its interval. */
-export const effectLinesOf = ({ cells }: Conclusion): string[] => cells[EFFECT_COLUMN]?.lines ?? [];
+export const effectLinesOf = ({ cells }: Conclusion): string[] => cells[COLUMN.effect]?.lines ?? [];

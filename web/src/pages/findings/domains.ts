@@ -112,3 +112,12 @@ export function suggestionOf(
   const sized = sizedSuggestions.find((each) => each.certainty === certainty && each.size === size);
   return sized ?? suggestions.find((each) => each.certainty === certainty);
 }
+
+/** Such as "Down for risk of bias and imprecision". */
+export function stepsText({ steps }: Judgement): string[] {
+  const moved = DOMAINS.filter(({ id }) => steps.some(({ domain, levels }) => domain === id && levels > 0));
+  return [false, true].flatMap((isUp) => {
+    const titles = moved.filter(({ raises = false }) => raises === isUp).map(({ title }) => title.toLowerCase());
+    return titles.length > 0 ? `${isUp ? 'Up' : 'Down'} for ${new Intl.ListFormat('en-GB').format(titles)}` : [];
+  });
+}

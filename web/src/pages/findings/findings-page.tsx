@@ -2,28 +2,35 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { useGradeSummary } from '../../components/grade/use-summary';
 import { Button } from '../../ui/controls';
-import { Card, Empty, Loaded, Page } from '../../ui/layout';
+import { Card, Empty, Loaded, Page, PageTitle } from '../../ui/layout';
 import { ProgressNote } from './progress-note';
 import { RowDialog } from './row-dialog';
-import { TableCard } from './table-card';
+import { TableSection } from './table-section';
+
+const TITLE = 'Summary of findings';
 
 export function FindingsPage() {
   const { api, link, archived } = useProject();
   const [isStarting, setStarting] = useState(false);
   const summary = useGradeSummary();
   return (
-    <Page
-      title="Summary of findings"
-      lead="The main outcomes with their absolute effects. You rate the certainty of each with GRADE."
-      actions={!archived && <Button onClick={() => setStarting(true)}>New table</Button>}
-    >
+    <>
+      {summary.value?.tables.length === 0 ? (
+        <Page
+          title={TITLE}
+          lead="The main outcomes with their absolute effects. You rate the certainty of each with GRADE."
+          actions={!archived && <Button onClick={() => setStarting(true)}>New table</Button>}
+        />
+      ) : (
+        <PageTitle title={TITLE} isHidden />
+      )}
       <Loaded from={summary}>
         {(value) => (
           <>
-            {value.tables.length > 0 && <ProgressNote summary={value} />}
             {value.tables.map((table) => (
-              <TableCard key={table.id} table={table} />
+              <TableSection key={table.id} table={table} onNewTable={() => setStarting(true)} />
             ))}
+            {value.tables.length > 0 && <ProgressNote summary={value} />}
             {!archived &&
               value.proposals.map(({ title, definition }) => (
                 <Card key={`${definition.interventionId} ${definition.comparatorId}`} title={`Proposed: ${title}`}>
@@ -48,6 +55,6 @@ export function FindingsPage() {
         )}
       </Loaded>
       {isStarting && <RowDialog onClose={() => setStarting(false)} />}
-    </Page>
+    </>
   );
 }

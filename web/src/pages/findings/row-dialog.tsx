@@ -4,6 +4,7 @@ import { useProject } from '../../api/context';
 import { explainStale } from '../../api/failure';
 import { useGet } from '../../api/query';
 import { isUpgradePending, METHODS_LEVEL } from '../../api/upgrade';
+import { COLUMN } from '../../rules/findings-columns';
 import { Button, Field, Form } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { Loaded } from '../../ui/layout';
@@ -20,9 +21,6 @@ type Props = {
   rowId?: string;
   onClose: () => void;
 };
-
-/** "Animals (studies)". */
-const SUBJECTS_COLUMN = 1;
 
 const countOf = (text?: string) => (text && /^\d+$/.test(text) ? Number(text) : undefined);
 
@@ -134,7 +132,7 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
                   onChange={(text) => change({ studyCount: countOf(text) })}
                 />
                 <TextField
-                  label={table?.columns[SUBJECTS_COLUMN]?.replace(/ \(.*/, '') ?? 'Number studied'}
+                  label={table?.columns[COLUMN.size]?.replace(/ \(.*/, '') ?? 'Number studied'}
                   kind="count"
                   value={row.participants}
                   onChange={(text) => change({ participants: countOf(text) })}
