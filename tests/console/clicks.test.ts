@@ -156,15 +156,17 @@ test(
     await sees(page, 'No pair has been kept apart');
     assert.equal(await queued(), 2);
 
-    await visit(page, 'Forms and criteria');
+    await visit(page, 'Protocol');
+    await click(page, 'Edit the criteria');
     const criteria = page.getByLabel('Eligibility criteria');
     await criteria.fill('Adults with asthma.');
     await sees(page, 'not published yet');
     await page.reload();
     assert.equal(await criteria.inputValue(), 'Adults with asthma.');
     await audit(page, 'unpublished-criteria');
-    await click(page, 'Discard my changes');
+    await click(page, 'Cancel');
     await page.getByText('not published yet').waitFor({ state: 'detached' });
+    await click(page, 'Edit the criteria');
     assert.deepEqual([await criteria.inputValue(), faults], ['Adults.', []]);
   },
 );

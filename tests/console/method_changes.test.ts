@@ -30,10 +30,10 @@ story('the protocol names a correlated model, and takes the statement that nothi
   const { review, home } = await analysed({ threeLevel: true, experimentsApart: true, rowCorrelation: '0.5' });
   const page = await open(review.admin, `${home}/protocol`);
   await sees(card(page, 'Planned analyses'), 'Correlated rows (ρ = 0.5), MD');
-  await click(page, 'State that there were none');
+  await click(page, 'Add the statement that there were none');
   await page.getByLabel('The plan was not amended').check();
   await click(card(page, 'Amendments'), 'Save');
-  await sees(page, 'The manuscript says that the plan was not amended.');
+  await sees(page, 'The plan was not amended.');
   await audit(page, 'protocol-unamended');
   assert.equal((await body(review.admin.get(`${review.path}/protocol`))).statements.noAmendments, true);
 });

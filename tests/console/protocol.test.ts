@@ -9,7 +9,7 @@ import type { Schemas } from '../http/support/caller.js';
 import { choice } from '../http/support/outcome-form.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
-import { attach, audit, card, click, MARKUP, sees, textbox, visit } from './browser.js';
+import { attach, audit, card, click, MARKUP, question, sees, textbox, visit } from './browser.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { listing } from './tables.js';
 
@@ -22,14 +22,20 @@ story('typed text survives a reload and a colleague’s save, and overwrites not
   const review = await Review.ready(daemon, 1);
   const page = await open(review.admin, `/projects/${review.project}`);
   await click(page, 'Write the protocol');
-  await click(page, 'Add the question');
-  await textbox(page, 'Review question').fill(`Does ${MARKUP} work?`);
-  await textbox(page, 'Population').fill('Adults');
+  const outline = page.getByRole('group', { name: 'Outline' });
+  await sees(outline.getByRole('link', { name: 'Question' }), '2 gaps');
+  await click(page, 'Add the review question');
+  await page.keyboard.type(`Does ${MARKUP} work?`);
+  await click(page, 'Add the population');
+  await page.keyboard.type('Adults');
+  await textbox(page, 'Review question').press('Control+Enter');
+  await sees(outline.getByRole('link', { name: 'Question' }), '1 gap');
+  assert.deepEqual((await protocolOf(review)).statements, { question: `Does ${MARKUP} work?` });
   await page.reload();
   assert.equal(await textbox(page, 'Population').inputValue(), 'Adults');
 
-  const statements = { population: 'Children', funding: 'None' };
-  await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements }));
+  const statements = { question: `Does ${MARKUP} work?`, population: 'Children', funding: 'None' };
+  await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 1, statements }));
   await save(page, 'Question');
   await sees(page, 'somebody made another change first');
   await sees(page, 'Meanwhile, this was saved: Children');
@@ -38,7 +44,19 @@ story('typed text survives a reload and a colleague’s save, and overwrites not
   await audit(page, 'protocol-contested');
   await click(page, 'Keep mine');
   await save(page, 'Question');
-  await sees(page, 'Edit the question');
+  await page.locator('button:focus', { hasText: 'Edit the population' }).waitFor();
+  await page.keyboard.press('Enter');
+  await textbox(page, 'Population').fill('Nobody');
+  await page.keyboard.press('Escape');
+  await click(page, 'Discard');
+  await page.getByText('Adults', { exact: true }).click();
+  assert.equal(await textbox(page, 'Population').inputValue(), 'Adults');
+  await textbox(page, 'Population').fill('Nobody');
+  await page.locator('nav.menu').getByRole('link', { name: 'Inbox' }).click();
+  await click(page, 'Discard');
+  await page.getByRole('heading', { name: 'Inbox', level: 1 }).waitFor();
+  await visit(page, 'Protocol');
+  await sees(page, 'Edit the population');
   assert.deepEqual((await protocolOf(review)).statements, {
     question: `Does ${MARKUP} work?`,
     population: 'Adults',
@@ -55,12 +73,15 @@ story('typed text survives a reload and a colleague’s save, and overwrites not
   const reviewer = await open(await review.member('reviewer'), `/projects/${review.project}/protocol`);
   await sees(reviewer, `Does ${MARKUP} work?`);
   assert.equal(await reviewer.locator('main').getByRole('button').count(), 0);
+  assert.doesNotMatch(await reviewer.locator('body').innerText(), /\bgaps?\b|Add the|Click any/);
+  await audit(reviewer, 'protocol-read');
 });
 
 story('an import asks how the search was run, and an amendment gets its reason', async () => {
   const review = await Review.ready(daemon, 1);
   const agreement = { mode: 'dual' } as const;
   const screening = await Screening.add(review, { agreement, criteria: 'Adults' });
+  await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements: { comparator: 'Placebo' } }));
   await body(screening.decide(await review.member('reviewer'), review.studies[0]!, 'include'));
   await republishProfile(review, screening.profile, { agreement, criteria: 'Adults\nIn English' });
   const page = await open(review.admin, `/projects/${review.project}/import`);
@@ -78,6 +99,7 @@ story('an import asks how the search was run, and an amendment gets its reason',
 
   await visit(page, 'Protocol');
   await sees(card(page, 'Searches'), '1 March 2020');
+  await page.getByText('Strategy', { exact: true }).click();
   await sees(card(page, 'Searches'), '2 cold*.ti.');
   await click(page, 'Add a search that has no file');
   await page.getByLabel('Source name').fill('ISRCTN');
@@ -88,8 +110,17 @@ story('an import asks how the search was run, and an amendment gets its reason',
   await textbox(page, 'Reason').fill('No translator');
   await save(page, 'Amendments');
   await sees(page, 'Edit the reason');
+  await click(page, 'Edit the comparator');
+  await textbox(page, 'Comparator').fill('Any control');
+  await textbox(page, 'Reason for the amendment').fill('Few trials used a placebo');
   await audit(page, 'protocol');
-  assert.equal((await protocolOf(review)).amendments[0].reason, 'No translator');
+  await save(page, 'Question');
+  await sees(card(page, 'Amendments'), 'Few trials used a placebo');
+  const { amendments }: Schemas['Protocol'] = await protocolOf(review);
+  assert.deepEqual(
+    amendments.map(({ kind, reason }) => `${kind}: ${reason}`),
+    ['criteria: No translator', 'question: Few trials used a placebo'],
+  );
 });
 
 story('the overview of an imported review asks for no screening until an update begins', async () => {
@@ -119,8 +150,7 @@ story('an analysis is planned before any study is extracted', async () => {
   ]);
   const page = await open(review.admin, `/projects/${review.project}/protocol`);
   await click(page, 'Plan an analysis');
-  const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('Outcome').selectOption({ label: 'Pain' });
+  await question(page, 'Plan an analysis').getByLabel('Outcome').selectOption({ label: 'Pain' });
   await textbox(page, 'Intervention').fill('Exercise');
   await textbox(page, 'Compared with').fill('Usual care');
   await audit(page, 'protocol-plan');
@@ -144,7 +174,7 @@ story('the methods are chosen once, and the analyses follow', async () => {
   await page.getByRole('combobox', { name: 'Model' }).selectOption('derSimonianLaird');
   await page.getByRole('checkbox', { name: 'Begg’s test' }).check();
   await audit(page, 'protocol-methods');
-  await click(page, 'Save the methods');
+  await save(page, 'Methods and analyses');
   await sees(page, 'Regression test, Begg’s test');
   const { items }: Schemas['AnalysisList'] = await body(review.admin.get(`${review.path}/analyses`));
   assert.deepEqual(

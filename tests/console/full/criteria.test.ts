@@ -9,12 +9,14 @@ import { setUpStories, story } from '../stories.js';
 setUpStories();
 
 const HALF = 'A change is published for “Title and abstract”, but not yet for “Full text”';
-const text = (page: Page, name = 'Screening criteria') => card(page, name).getByLabel('Eligibility criteria');
+const editor = (page: Page, name: string) => card(page, name).filter({ has: page.locator('> form') });
+const text = (page: Page, name = 'Screening criteria') => editor(page, name).getByLabel('Eligibility criteria');
 
 async function editing() {
   const started = await startedReview((page) => page.getByLabel('Eligibility criteria').fill('Adults')),
     { review, lead, abstracts, fullTexts } = started;
-  await visit(lead, 'Forms and criteria');
+  await visit(lead, 'Protocol');
+  await click(lead, 'Edit the criteria');
   const profiles = () =>
     Promise.all(
       [abstracts, fullTexts].map(({ profileId }) => body(review.admin.get(`${review.path}/profiles/${profileId}`))),
@@ -45,7 +47,7 @@ story('one edit changes both stages despite a late vote, and an open screening p
   await textbox(lead, 'Exclusion reason 5').press('Enter');
   await lead.keyboard.type('Too short\n');
   await audit(lead, 'criteria-shared');
-  await click(lead, 'Preview the change');
+  await click(lead, 'Save');
   await question(lead, 'Full text').getByLabel('They no longer count').check();
   await audit(lead, 'criteria-dialog');
   await include(fullTexts, chen);
@@ -62,7 +64,7 @@ story('one edit changes both stages despite a late vote, and an open screening p
       ['Too short', true, 'needsUpdating'],
     ],
   );
-  await lead.getByText('Discard my changes').waitFor({ state: 'detached' });
+  await sees(card(lead, 'Eligibility'), 'Too short.');
   for (const desk of desks) {
     await desk.clock.fastForward(30_000);
     await sees(desk.getByRole('alert'), `New: Children ${MARKUP}Removed: AdultsThe exclusion reasons differ`);
@@ -77,42 +79,45 @@ story('the lead separates the stages, and joins them again', async () => {
   await click(lead, 'Edit each stage separately');
   await text(lead, 'Full text').fill('Adults, for a year');
   await lead.reload();
-  await click(card(lead, 'Full text'), 'Preview the change');
+  await click(editor(lead, 'Full text'), 'Save');
   await publish(lead);
   assert.deepEqual(await published(), ['1 Adults', '2 Adults, for a year']);
-  await click(card(lead, 'Title and abstract'), 'Use them here');
-  await click(card(lead, 'Title and abstract'), 'Preview the change');
+  await click(lead, 'Edit the criteria');
+  await click(editor(lead, 'Title and abstract'), 'Use them here');
+  await click(editor(lead, 'Title and abstract'), 'Save');
   await publish(lead);
+  await click(lead, 'Edit the criteria');
   assert.equal(await text(lead).inputValue(), 'Adults, for a year');
 });
 
 story('a change that is cut off half-way is announced, and another administrator finishes it', async () => {
   const { review, lead, show, published } = await editing();
   await text(lead).fill('Children');
-  await click(lead, 'Preview the change');
+  await click(lead, 'Save');
   await reloadDuring(lead, 'Publish', /publications$/);
   await sees(lead, HALF);
   await audit(lead, 'criteria-half');
   assert.deepEqual(await published(), ['2 Children', '1 Adults']);
-  const other = await show(await review.member('admin'), 'forms');
+  const other = await show(await review.member('admin'), 'protocol');
   await click(other, 'Finish the change');
   await publish(other);
   assert.deepEqual(await published(), ['2 Children', '2 Children']);
   await lead.reload();
-  await text(lead).waitFor();
-  assert.equal(await lead.getByText(/Discard my changes|not yet for/).count(), 0);
+  await sees(card(lead, 'Eligibility'), 'Children');
+  assert.equal(await lead.getByText(/not published yet|not yet for/).count(), 0);
 });
 
 story('a refusal for the second stage is announced, and the lead can leave it so', async () => {
   const { review, lead, fullTexts, published } = await editing();
   await text(lead).fill('Children');
-  await click(lead, 'Preview the change');
+  await click(lead, 'Save');
   await lead.getByRole('dialog').waitFor();
   await review.admin.finish(`${review.path}/profiles/${fullTexts.profileId}/previews`, {});
   await publish(lead);
   await sees(lead, HALF);
   await click(lead, 'Keep them different');
-  await sees(card(lead, 'Full text'), '“Title and abstract” has other criteria');
+  await click(lead, 'Edit the criteria');
+  await sees(editor(lead, 'Full text'), '“Title and abstract” has other criteria');
   assert.deepEqual([await published(), await lead.getByText(HALF).count()], [['2 Children', '1 Adults'], 0]);
 });
 
@@ -122,9 +127,10 @@ story('a completed stage does not hold up a change to the next', async () => {
   const stage = `${review.path}/stages/${abstracts.id}`;
   await body(review.admin.finish(`${stage}/complete`, { body: {} }));
   await lead.reload();
-  await sees(card(lead, 'Title and abstract'), 'Screening is completed here');
+  await click(lead, 'Edit the criteria');
+  await sees(editor(lead, 'Title and abstract'), 'Screening is completed here');
   await text(lead, 'Full text').fill('Children');
-  await click(card(lead, 'Full text'), 'Preview the change');
+  await click(editor(lead, 'Full text'), 'Save');
   await publish(lead);
   assert.deepEqual(await published(), ['1 Adults', '2 Children']);
 });

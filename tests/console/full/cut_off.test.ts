@@ -53,23 +53,25 @@ for (const [route, button, next] of [
 
 story('criteria keep their text and a reason that another tab has published', async () => {
   const { review, screening } = await screened(),
-    page = await manage(review, 'forms'),
+    page = await manage(review, 'protocol'),
     other = await secondTab(page, review);
   async function publish(tab: Page, version: number) {
-    await click(tab, 'Preview the change');
+    await click(tab, 'Save');
     await click(tab, 'Publish');
+    await click(tab, 'Edit the criteria');
     await sees(tab, new RegExp(`^Version ${version}`));
   }
-  await textbox(other, 'Exclusion reason 1').waitFor();
+  await click(other, 'Edit the criteria');
+  await click(page, 'Edit the criteria');
   await page.getByLabel('Eligibility criteria').fill('Adults only');
   await sees(page, 'not published yet');
   await textbox(other, 'Exclusion reason 1').fill('Not randomised');
   await publish(other, 2);
   const reconnect = await failRequests(page, '/v1/');
-  await click(page, 'Preview the change');
+  await click(page, 'Save');
   await sees(page, 'Check your connection');
   await reconnect();
-  await click(page, 'Preview the change');
+  await click(page, 'Save');
   await sees(page, 'your text is kept');
   await page.reload();
   await publish(page, 3);

@@ -172,17 +172,17 @@ story('hazard ratios, associations and single groups are planned', async () => {
     },
     { kind: 'association' },
   );
-  const dialog = page.getByRole('dialog');
+  const editor = question(page, 'Plan an analysis');
   async function plan(outcome: string, measure?: string) {
     await click(page, 'Plan an analysis');
-    await dialog.getByLabel('Outcome').selectOption({ label: outcome });
+    await editor.getByLabel('Outcome').selectOption({ label: outcome });
     if (measure) {
-      await dialog.getByLabel('Effect measure').selectOption(measure);
+      await editor.getByLabel('Effect measure').selectOption(measure);
       await textbox(page, 'Exposure').fill('Smokers');
       await textbox(page, 'Compared with').fill('Others');
     }
     await click(page, 'Add the analysis');
-    await dialog.waitFor({ state: 'detached' });
+    await editor.waitFor({ state: 'detached' });
   }
   await plan('Survival', 'HR');
   await plan('Cancer', 'OR');
@@ -232,7 +232,7 @@ story('an unconfirmed analysis asks once, and stores the answer on the listed ou
   const { meanings, review, resultOf } = await survivalReview();
   const survival = await meanings.analyse('Overall survival', 'HR', { better: 'higher' });
   const page = await open(review.admin, `/projects/${review.project}/protocol`);
-  await sees(page.getByRole('row', { name: 'Overall survival Effect' }), 'Unconfirmed');
+  await sees(page.getByRole('row', { name: 'Overall survival Effect' }), 'Say which event or score it is of');
   await audit(page, 'outcomes-unconfirmed');
   await visit(page, 'Checks');
   await click(page, 'Say which way is better');

@@ -24,23 +24,22 @@ story('an association in animals gets its form, and the protocol names its expos
   assert.equal(labelOf('icc'), undefined);
 
   await visit(lead, 'Protocol');
-  await sees(lead, 'An association with an exposure');
-  await click(lead, 'Add the question');
+  await sees(lead, 'A review of an association with an exposure in animals');
+  await click(lead, 'Add the exposure');
   await lead.getByLabel('Exposure', { exact: true }).fill('Lead');
   await click(lead, 'Save');
-  await sees(lead, 'Edit the question');
+  await sees(lead, 'Edit the exposure');
   assert.equal((await statementsOf(review)).intervention, 'Lead');
 });
 
 story('a project that states neither is asked on the Protocol page', async () => {
   const review = await Review.create(daemon);
   const page = await open(review.admin, `/projects/${review.project}/protocol`);
-  await sees(page, 'State the kind of question and who was studied.');
-  await click(page, 'Add the question');
+  await click(page, 'State the kind of question and who was studied');
   await page.getByLabel('Kind of question').selectOption('singleGroup');
   await page.getByLabel('Who was studied').selectOption('people');
   await click(page, 'Save');
-  await page.getByText('State the kind of question').waitFor({ state: 'detached' });
+  await sees(page, 'A review of single groups in people');
   await audit(page, 'scope-protocol');
   assert.deepEqual(await statementsOf(review), { kind: 'singleGroup', subjects: 'people' });
 });

@@ -24,7 +24,7 @@ const WORK: Remedy = { label: 'Go to the overview', path: 'overview' };
 const CONFLICTS: Remedy = { label: 'Go to the conflicts', path: 'conflicts', roles: ['admin', 'reconciler'] };
 const COMPARISONS: Remedy = { ...CONFLICTS, label: 'Go to the comparisons', path: 'comparisons' };
 const TEAM = manage('Change roles', 'team');
-const FORMS = manage('Go to forms and criteria', 'forms');
+const FORMS = manage('Go to the forms', 'forms');
 
 /** Without a sentence, the server's is shown, because it names the cause more exactly. */
 const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>> = {

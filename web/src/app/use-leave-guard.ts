@@ -2,12 +2,18 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { askToDiscard } from '../ui/dialog';
 import { useWindowEvent } from '../ui/hooks';
-import { hasUnsavedInput } from '../ui/unsaved';
+import { discardUnsaved, hasUnsavedInput } from '../ui/unsaved';
 
 /** The state of each history entry that was shown. Only Back and Forward arrive at an entry that has it. */
 const VISITED = 'visited';
 
 const pathOf = (url: string) => new URL(url, location.href).hash.split('?')[0];
+
+async function askToLeave(): Promise<boolean> {
+  const hasAgreed = await askToDiscard();
+  if (hasAgreed) discardUnsaved();
+  return hasAgreed;
+}
 
 /** For the component that renders at every change of the address. */
 export function useLeaveGuard(): void {
@@ -26,7 +32,7 @@ export function useLeaveGuard(): void {
     if (isAllowed) return arrive();
     // Back cannot be cancelled. The address is restored before the router reads it, with the destination behind it.
     history.pushState(VISITED, '', shown.current);
-    hasAgreed.current = await askToDiscard();
+    hasAgreed.current = await askToLeave();
     if (hasAgreed.current) history.back();
   });
 
@@ -36,7 +42,7 @@ export function useLeaveGuard(): void {
     const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey;
     if (!href || opensElsewhere || event.defaultPrevented || !wouldDiscard(href)) return;
     event.preventDefault();
-    if (await askToDiscard()) location.assign(href);
+    if (await askToLeave()) location.assign(href);
   });
 
   useWindowEvent('beforeunload', (event) => hasUnsavedInput() && event.preventDefault());

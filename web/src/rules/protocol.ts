@@ -12,6 +12,8 @@ export type TextField = {
   /** As the server counts them, in UTF-8. */
   maxBytes?: number;
   options?: Record<string, string>;
+  /** Otherwise it is always asked. */
+  isAsked?: (values: Values) => boolean;
 };
 
 /** The fields that were typed in, each with the stored value that its author saw. */
@@ -55,6 +57,7 @@ const SUBJECTS_NAME: TextField = {
   name: 'subjectsName',
   label: 'What the numbers count',
   hint: 'A plural, as in “12 studies with 840 aneurysms”.',
+  isAsked: ({ subjects }) => subjects === 'other',
 };
 
 const PROPORTION_NAME: TextField = {
@@ -63,33 +66,37 @@ const PROPORTION_NAME: TextField = {
   name: 'proportionName',
   label: 'What the proportions are',
   hint: 'As in “the pooled prevalence was 8%”.',
+  isAsked: ({ kind }) => kind === 'singleGroup',
 };
 
-export function questionFields(stored: Values): TextField[] {
+export const scopeFields = (stored: Values): TextField[] => [
+  {
+    ...choice(stored, 'kind', 'Kind of question', QUESTION_KINDS),
+    hint: 'It chooses the words of plots and the paper.',
+  },
+  PROPORTION_NAME,
+  choice(stored, 'subjects', 'Who was studied', SUBJECTS),
+  SUBJECTS_NAME,
+];
+
+export const QUESTION: TextField = { ...STATEMENT, name: 'question', label: 'Review question' };
+
+export function elementFields(stored: Values): TextField[] {
   const [first, second] = ELEMENTS[String(stored.kind)] ?? ['Intervention or exposure', 'Comparator'];
   return [
-    choice(stored, 'kind', 'Kind of question', QUESTION_KINDS),
-    choice(stored, 'subjects', 'Who was studied', SUBJECTS),
-    ...(stored.subjects === 'other' ? [SUBJECTS_NAME] : []),
-    ...(stored.kind === 'singleGroup' ? [PROPORTION_NAME] : []),
-    { ...STATEMENT, name: 'question', label: 'Review question' },
     { ...STATEMENT, name: 'population', label: 'Population' },
     { ...STATEMENT, name: 'intervention', label: first },
     { ...STATEMENT, name: 'comparator', label: second },
   ];
 }
 
-/** What to ask a team that has not stated both. */
-export function scopePrompt({ kind, subjects }: Values): string | undefined {
-  const open = [!kind && 'the kind of question', !subjects && 'who was studied'].filter(Boolean);
-  if (open.length === 0) return undefined;
-  return `State ${open.join(' and ')}. Until then, plots and the manuscript use neutral words, such as “n = 338”.`;
-}
-
 export const REGISTRATION_FIELDS: TextField[] = [
   { ...LINE, name: 'registry', label: 'Registry', hint: 'For example, PROSPERO or OSF.' },
   { ...LINE, name: 'registrationNumber', label: 'Registration number' },
   { kind: 'flag', name: 'notRegistered', label: 'The review is not registered' },
+];
+
+export const LOCATION_FIELDS: TextField[] = [
   {
     ...STATEMENT,
     name: 'protocolLocation',
@@ -148,11 +155,17 @@ export const STATED_SEARCH_FIELDS: TextField[] = [
   ...SEARCH_FIELDS,
 ];
 
-export const NO_AMENDMENTS_FIELDS: TextField[] = [
-  { kind: 'flag', name: 'noAmendments', label: 'The plan was not amended, here or elsewhere' },
-];
+/** The request for the values of SEARCH_FIELDS or STATED_SEARCH_FIELDS. */
+export const searchRequest = ({ source, sourceType, ...details }: Values) =>
+  ({ source, sourceType, details }) as Omit<Schemas['DescribeSearchRequest'], 'baseVersion'>;
 
-export const REASON_FIELDS: TextField[] = [{ kind: 'text', maxBytes: 2000, name: 'reason', label: 'Reason' }];
+export const NO_AMENDMENTS: TextField = {
+  kind: 'flag',
+  name: 'noAmendments',
+  label: 'The plan was not amended, here or elsewhere',
+};
+
+export const REASON: TextField = { kind: 'text', maxBytes: 2000, name: 'reason', label: 'Reason' };
 
 /** An absent value is an empty text. So is a flag that is off. */
 export const storedValue = (stored: Values, name: string): string | boolean => stored[name] || '';
@@ -161,6 +174,17 @@ export const withEdit = (edits: Edits, stored: Values, name: string, value: stri
   ...edits,
   [name]: { seen: edits[name]?.seen ?? storedValue(stored, name), value: value || '' },
 });
+
+/** The edits of these fields that change something. A field that was only opened follows the stored value. */
+export const typedIn = (edits: Edits, fields: TextField[]): Edits =>
+  Object.fromEntries(
+    Object.entries(edits).filter(
+      ([name, { seen, value }]) => seen !== value && fields.some((field) => field.name === name),
+    ),
+  );
+
+export const without = (edits: Edits, names: string[]): Edits =>
+  Object.fromEntries(Object.entries(edits).filter(([name]) => !names.includes(name)));
 
 /** Has somebody else saved another value since this field was typed in? */
 export function isContested(edits: Edits, stored: Values, name: string): boolean {
@@ -184,9 +208,6 @@ export function lengthProblem(fields: TextField[], values: Values): string | und
     `“${long.label}” is too long: it has ${count(bytesOf(long), 'byte')}, and the limit is ${count(long.maxBytes!, 'byte')}.`
   );
 }
-
-export const isDescribed = ({ details }: Schemas['ProtocolSearch']): boolean =>
-  Boolean(details.searchedOn && details.strategy);
 
 /** A calendar date, which has no time zone. */
 export const dayText = (date: string): string =>

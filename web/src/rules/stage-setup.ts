@@ -70,7 +70,10 @@ export function settingsOf(changes: Partial<Setup>): Omit<Schemas['StageSettings
 export const isUnconfigured = ({ profileId, requiresInclude, settingsVersion, status, source }: Stage): boolean =>
   Boolean(profileId) && !requiresInclude && settingsVersion === 1 && status === 'Active' && source !== 'external';
 
-export function hasWork({ screening, extraction }: Schemas['StageProgress']): boolean {
+export function hasWork({
+  screening,
+  extraction,
+}: Partial<Pick<Schemas['StageProgress'], 'screening' | 'extraction'>>): boolean {
   const { included = 0, excluded = 0, conflict = 0, pending = 0 } = screening ?? {};
   return included + excluded + conflict + pending + (extraction?.ready ?? 0) + (extraction?.inProgress ?? 0) > 0;
 }

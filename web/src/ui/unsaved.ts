@@ -19,3 +19,10 @@ export const hasUnsavedInput = (scope: Element = document.body): boolean =>
   scope.matches('[data-unsaved]') || scope.querySelector('[data-unsaved]') !== null || fieldsOf(scope).some(isUnsaved);
 
 export const markSaved = (form: Element): void => fieldsOf(form).forEach((field) => typedInto.delete(field));
+
+/** The event that a `data-unsaved` element gets, so that it can forget the copy that it keeps for a reload. */
+export const DISCARDED = 'discarded';
+
+/** The user has agreed to leave the page without its unsaved input. */
+export const discardUnsaved = (): void =>
+  document.querySelectorAll('[data-unsaved]').forEach((element) => element.dispatchEvent(new Event(DISCARDED)));

@@ -6,7 +6,8 @@ export type Target = { href: string; icon: IconName; name: string; detail?: stri
 
 /** What people look for on a page, by its path. */
 export const OTHER_NAMES: Record<string, string> = {
-  forms: 'risk of bias appraisal questions exclusion reasons',
+  protocol: 'eligibility criteria exclusion reasons outcomes registration',
+  forms: 'risk of bias appraisal questions',
   'full-texts': 'PDFs papers',
   analyses: 'forest funnel plots meta-analysis',
   findings: 'GRADE certainty',

@@ -27,7 +27,7 @@ async function resizeScreening(api: ProjectApi, profile: string, size: TeamSize)
   const { definition, draft, version } = await api.get('/profiles/{profile}', { profile });
   // An interrupted change of the size leaves a draft too.
   if (!definition || (draft && withoutTeamSize(draft) !== withoutTeamSize(definition)))
-    throw new Error('The criteria have unpublished changes. Publish them under “Forms and criteria” first.');
+    throw new Error('The criteria have unpublished changes. Save them in the protocol first.');
   const agreement = { ...definition.agreement, reviewers: undefined, ...agreementOf(size) };
   const edit = { baseVersion: version, definition: { ...definition, agreement } };
   const edited = await api.post('/profiles/{profile}/draft', { profile }, edit);

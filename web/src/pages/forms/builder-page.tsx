@@ -3,7 +3,7 @@ import { useLoad } from '../../ui/hooks';
 import { Loaded, Page } from '../../ui/layout';
 import { Builder } from './builder';
 import { FormDraft } from './form-draft';
-import { VersionBadge } from './version-badge';
+import { VersionBadge } from '../../components/definitions/version-badge';
 
 export function BuilderPage({ id }: { id: string }) {
   const { api } = useProject();

@@ -5,7 +5,7 @@ import { useProject } from '../../api/context';
 import { count } from '../../rules/format';
 import { Badge, Card } from '../../ui/layout';
 import { unsentEdits } from './form-draft';
-import { VersionBadge } from './version-badge';
+import { VersionBadge } from '../../components/definitions/version-badge';
 
 type Props = { view: Schemas['FormView'] };
 

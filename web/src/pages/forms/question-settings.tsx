@@ -6,7 +6,7 @@ import { Choice, Field } from '../../ui/controls';
 import { RatedOptions } from './appraisal/rated-options';
 import { hasOptions, nameOf, provisionalId, setKind, update } from './edit';
 import type { FormDraft } from './form-draft';
-import { LabelList } from './label-list';
+import { LabelList } from '../../components/definitions/label-list';
 
 const BOUNDS = [
   ['min', 'Smallest value', 'Earliest date'],

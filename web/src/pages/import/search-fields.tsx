@@ -2,9 +2,8 @@ import type { OperationView } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { SourceType } from '../../components/import/source-fields';
-import { searchRequest } from '../../components/protocol/search-editor';
 import { TextInput } from '../../components/protocol/text-input';
-import { edited, lengthProblem, SEARCH_FIELDS, type Values } from '../../rules/protocol';
+import { edited, lengthProblem, SEARCH_FIELDS, searchRequest, type Values } from '../../rules/protocol';
 import { useUnsent } from '../../ui/unsent';
 
 /** How the searches that are being imported were run. Of several files each has its own, under its name. */

@@ -1,10 +1,11 @@
 import { useProject } from '../../api/context';
 import type { FormOutcomes } from '../../components/outcome-list/form-outcomes';
+import { useMayEdit } from './use-may-edit';
 
 /** The outcomes are stored in a published form's tables, so those come first. */
 export function NoOutcomeTables({ forms }: { forms: FormOutcomes[] }) {
-  const { archived, link, hasRole } = useProject();
-  if (archived || !hasRole('admin')) return <p class="muted">No outcomes are listed.</p>;
+  const { link } = useProject();
+  if (!useMayEdit()) return <p class="muted">No outcomes are listed.</p>;
   return (
     <>
       <p class="muted">

@@ -8,22 +8,25 @@ import {
   type ListedOutcome,
 } from '../../components/outcome-list/listed-outcome';
 import { OutcomeList } from '../../components/outcome-list/outcome-list';
-import { OutcomeTable } from '../../components/outcome-list/outcome-table';
 import { confirmUnits, unitCorrections } from '../../components/outcome-list/unit-corrections';
 import { PlotWarning } from '../../components/plots/plot-warning';
 import { addedOutcomes } from '../../rules/additions';
 import { haveSameMeaning, type Scope } from '../../rules/outcome-meaning';
+import type { Format } from '../../rules/outcome-table';
 import { Button, Choice } from '../../ui/controls';
-import { useAction } from '../../ui/hooks';
-import { ErrorNote, Note } from '../../ui/layout';
+import { Note } from '../../ui/layout';
+import { OutcomeTable } from './outcome-table';
+import { PassageForm } from './passage-form';
 
 /** `base` is the list that the edits started from, and `sent` what the last Save sent. */
 export type OutcomesDraft = { base: ListedOutcome[]; rows: ListedOutcome[]; sent?: ListedOutcome[] };
 type Props = { list: FormOutcomes; scope: Scope; draft: OutcomesDraft; onChange: (draft?: OutcomesDraft) => void };
 
+export const newFormatOf = (rows: ListedOutcome[], { kind }: Scope): Format =>
+  rows.at(-1)?.outcome.type ?? (kind === 'singleGroup' ? 'proportion' : 'events');
+
 export function OutcomesEditor({ list, scope, draft: { base, rows }, onChange }: Props) {
   const { api } = useProject();
-  const action = useAction();
   const isOvertaken = !isSameList(base, list.outcomes);
   const isEdited = !isSameList(base, rows);
   const removed = base.filter(({ id }) => !rows.some((row) => row.id === id)).map(({ label }) => `“${label}”`);
@@ -48,59 +51,47 @@ export function OutcomesEditor({ list, scope, draft: { base, rows }, onChange }:
   }
 
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        void action.run(save);
-      }}
+    <PassageForm
+      isUnsaved={isEdited}
+      isBlocked={isOvertaken}
+      onSave={save}
+      onCancel={() => onChange(undefined)}
+      footer={
+        <small class="grow">Saving publishes the list in “{list.name}”. Finished extractions keep counting.</small>
+      }
     >
-      <fieldset class="stack" disabled={action.busy}>
-        <OutcomeList
-          outcomes={rows}
-          published={base}
-          scope={scope}
-          newFormat={rows.at(-1)?.outcome.type ?? (scope.kind === 'singleGroup' ? 'proportion' : undefined)}
-          hasSubgroups={list.hasSubgroups}
-          onChange={(changed) => onChange({ base, rows: changed })}
-        />
-        {removed.length > 0 && (
+      <OutcomeList
+        outcomes={rows}
+        published={base}
+        scope={scope}
+        newFormat={newFormatOf(rows, scope)}
+        hasSubgroups={list.hasSubgroups}
+        onChange={(changed) => onChange({ base, rows: changed })}
+      />
+      {removed.length > 0 && (
+        <Note tone="warn">
+          Saving removes {removed.join(', ')} from the list. The results that were extracted stay in the exports.
+        </Note>
+      )}
+      {isRestated && (
+        <PlotWarning of={{ form: list.form }}>
+          A new meaning applies to earlier results too, so the outcome’s plots may favour the other side.
+        </PlotWarning>
+      )}
+      {hasAdded && (
+        <Choice checked={asks} onChange={() => setAsks(!asks)}>
+          Ask the reviewers of studies that are already extracted for what is new
+        </Choice>
+      )}
+      {isOvertaken && (
+        <>
           <Note tone="warn">
-            Saving removes {removed.join(', ')} from the list. The results that were extracted stay in the exports.
+            <span class="grow">Somebody has changed the outcomes since you began. Their list is below.</span>
+            <Button onClick={combine}>Add my changes to theirs</Button>
           </Note>
-        )}
-        {isRestated && (
-          <PlotWarning of={{ form: list.form }}>
-            A new meaning applies to earlier results too, so the outcome’s plots may favour the other side.
-          </PlotWarning>
-        )}
-        {hasAdded && (
-          <Choice checked={asks} onChange={() => setAsks(!asks)}>
-            Ask the reviewers of studies that are already extracted for what is new
-          </Choice>
-        )}
-        {isOvertaken ? (
-          <>
-            <Note tone="warn">
-              <span class="grow">Somebody has changed the outcomes since you began. Their list is below.</span>
-              <Button action={action} onClick={combine}>
-                Add my changes to theirs
-              </Button>
-            </Note>
-            <OutcomeTable outcomes={list.outcomes} scope={scope} />
-          </>
-        ) : (
-          <ErrorNote error={action.error} />
-        )}
-        <div class="row">
-          <button class="primary" disabled={isOvertaken} aria-disabled={action.busy || undefined}>
-            Save
-          </button>
-          <Button confirm={isEdited ? 'Discard what you typed?' : undefined} onClick={() => onChange(undefined)}>
-            {isEdited ? 'Discard' : 'Cancel'}
-          </Button>
-          <small>Saving publishes the list in “{list.name}”. Finished extractions keep counting.</small>
-        </div>
-      </fieldset>
-    </form>
+          <OutcomeTable outcomes={list.outcomes} scope={scope} />
+        </>
+      )}
+    </PassageForm>
   );
 }

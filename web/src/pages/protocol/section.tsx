@@ -1,22 +1,14 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
-import { Card } from '../../ui/layout';
-import { useQueryState } from '../../ui/location';
+import { SECTIONS, type SectionId } from '../../rules/protocol-outline';
 
-type Props = { id: string; title: string; actions?: ComponentChildren; children: ComponentChildren };
+export const anchorOf = (id: string): string => `protocol-${id}`;
 
-/** A card that other pages link to with `?section=ID`. */
-export function Section({ id, title, actions, children }: Props) {
-  const [{ section }] = useQueryState();
-  const element = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    if (section === id) element.current?.scrollIntoView();
-  }, [section]);
+/** Other pages link to it with `?section=ID`. The question is its own heading. */
+export function Section({ id, children }: { id: SectionId; children: ComponentChildren }) {
   return (
-    <div ref={element}>
-      <Card title={title} actions={actions}>
-        {children}
-      </Card>
-    </div>
+    <section id={anchorOf(id)} tabIndex={-1}>
+      <h2 class={id === 'question' ? 'visually-hidden' : undefined}>{SECTIONS[id]}</h2>
+      {children}
+    </section>
   );
 }

@@ -1,35 +1,27 @@
 import { useProject } from '../../api/context';
-import type { ProjectApi } from '../../api/project-api';
 import { useRead } from '../../api/query';
 import { readFormOutcomes } from '../../components/outcome-list/form-outcomes';
+import { useMayEdit } from './use-may-edit';
 
-/** Profiles with the same criteria share an item. */
-export type Criteria = { names: string[]; text: string; reasons: string[] };
-
-async function readCriteria(api: ProjectApi, ids: string[]): Promise<Criteria[]> {
-  const byContent = new Map<string, Criteria>();
-  for (const { name, definition } of await Promise.all(
-    ids.map((profile) => api.get('/profiles/{profile}', { profile })),
-  )) {
-    if (!definition) continue;
-    const text = definition.criteria?.trim() ?? '';
-    const reasons = definition.exclusionReasons?.map(({ label }) => label) ?? [];
-    const same = byContent.get(text) ?? { names: [], text, reasons: [] };
-    byContent.set(text, { text, names: [...same.names, name], reasons: [...new Set([...same.reasons, ...reasons])] });
-  }
-  return [...byContent.values()];
-}
-
-/** The published criteria and outcomes of the project's stages, in the order of the work. */
+/** The criteria and outcomes of the project's stages, in the order of the work. An editor also gets unused criteria. */
 export function useDefinitions() {
   const { api, stages } = useProject();
-  const profiles = [...new Set(stages.flatMap(({ profileId }) => profileId ?? []))];
-  const forms = [...new Set(stages.flatMap(({ formId }) => formId ?? []))];
-  return useRead(['protocol definitions', profiles, forms], async () => {
-    const [criteria, outcomes] = await Promise.all([
-      readCriteria(api, profiles),
-      Promise.all(forms.map((form) => readFormOutcomes(api, form))),
+  const mayEdit = useMayEdit();
+  const usedIds = stages.flatMap(({ profileId }) => profileId ?? []);
+  const formIds = [...new Set(stages.flatMap(({ formId }) => formId ?? []))];
+
+  async function readProfiles() {
+    const allIds = mayEdit ? (await api.all('/profiles', {})).map(({ id }) => id) : [];
+    const ids = [...new Set([...usedIds, ...allIds])];
+    const profiles = await Promise.all(ids.map((profile) => api.get('/profiles/{profile}', { profile })));
+    return profiles.filter(({ definition, draft }) => definition ?? (mayEdit && draft));
+  }
+
+  return useRead(['protocol definitions', usedIds, formIds, mayEdit], async () => {
+    const [profiles, forms] = await Promise.all([
+      readProfiles(),
+      Promise.all(formIds.map((form) => readFormOutcomes(api, form))),
     ]);
-    return { criteria, outcomes };
+    return { profiles, forms };
   });
 }

@@ -38,7 +38,7 @@ export function NewStagePage() {
           <Field label="Name of the stage">
             <input name="name" required />
           </Field>
-          <Field label="What reviewers do" hint="Write criteria and build forms under “Forms and criteria”.">
+          <Field label="What reviewers do" hint="Write criteria and build forms under “Protocol”.">
             <select value={formId} onChange={(event) => setFormId(event.currentTarget.value)}>
               <option value="">Include or exclude studies</option>
               {forms.value?.map(({ id, name }) => (

@@ -4,12 +4,10 @@ import { useProject } from '../../api/context';
 import type { FormOutcomes } from '../../components/outcome-list/form-outcomes';
 import { measureOf, measureWithId, modelOf, type ModelChoice } from '../../rules/analysis';
 import type { Scope } from '../../rules/outcome-meaning';
-import { Button } from '../../ui/controls';
-import { Table } from '../../ui/layout';
 import { useRestrictionText } from '../../components/plots/use-restriction-text';
-import { PlanDialog } from './plan-dialog';
+import { Passage } from './passage';
+import { PlanEditor } from './plan-editor';
 import { plannableOutcomes } from './planned-analysis';
-import { Section } from './section';
 
 const MODELS: Record<ModelChoice, string> = {
   reml: 'Random effects',
@@ -29,9 +27,11 @@ function methodText(definition: Schemas['AnalysisDefinition']) {
   return `${MODELS[modelOf(definition)]}${correlation}, ${scale === measureWithId(stored)!.scale ? stored : name}`;
 }
 
+const COLUMNS = ['Analysis', 'Comparison', 'Outcomes', 'Method'];
+
 type Props = { plan: Schemas['AnalysisList']; forms: FormOutcomes[]; scope: Scope };
 
-export function AnalysesSection({ plan: { items, sorting, methods }, forms, scope }: Props) {
+export function PlannedAnalyses({ plan: { items, sorting, methods }, forms, scope }: Props) {
   const { archived, link } = useProject();
   const [isPlanning, setPlanning] = useState(false);
   const { nameOf } = useRestrictionText(items);
@@ -40,41 +40,49 @@ export function AnalysesSection({ plan: { items, sorting, methods }, forms, scop
     [interventionId, comparatorId]
       .flatMap((id) => sorting.interventions.find((each) => each.id === id)?.name ?? [])
       .join(' versus ');
+  const editor = isPlanning && (
+    <PlanEditor
+      outcomes={outcomes}
+      sorting={sorting}
+      methods={methods}
+      scope={scope}
+      onClose={() => setPlanning(false)}
+    />
+  );
   return (
-    <Section id="analyses" title="Planned analyses">
+    <>
+      <h3>Planned analyses</h3>
       {items.length === 0 ? (
         <p class="muted">
           No analysis is stored.
           {outcomes.length === 0 && ' To plan one ahead, first list the outcomes above.'}
         </p>
       ) : (
-        <Table
-          columns={['Analysis', 'Comparison', 'Outcomes', 'Method']}
-          rows={items.map(({ id, definition }) => [
-            <a href={archived ? link('analyses', id) : link('analyses', id, 'edit')}>{nameOf(definition)}</a>,
-            comparisonOf(definition),
-            definition.outcomes.join(', '),
-            methodText(definition),
-          ])}
-        />
+        <table class="protocol-table">
+          <thead class="visually-hidden">
+            <tr>
+              {COLUMNS.map((column) => (
+                <th scope="col">{column}</th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {items.map(({ id, definition }) => (
+              <tr key={id}>
+                <td>
+                  <a href={archived ? link('analyses', id) : link('analyses', id, 'edit')}>{nameOf(definition)}</a>
+                </td>
+                <td>{comparisonOf(definition)}</td>
+                <td>{definition.outcomes.join(', ')}</td>
+                <td>{methodText(definition)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
       )}
-      {!archived && (
-        <div class="row">
-          {outcomes.length > 0 && <Button onClick={() => setPlanning(true)}>Plan an analysis</Button>}
-          <a class="button" href={link('analyses')}>
-            Open the analyses
-          </a>
-        </div>
+      {!archived && outcomes.length > 0 && (
+        <Passage action="Plan an analysis" absent="optional" onEdit={() => setPlanning(true)} editor={editor} />
       )}
-      {isPlanning && (
-        <PlanDialog
-          outcomes={outcomes}
-          sorting={sorting}
-          methods={methods}
-          scope={scope}
-          onClose={() => setPlanning(false)}
-        />
-      )}
-    </Section>
+    </>
   );
 }

@@ -1,8 +1,8 @@
 // Publishes the criteria of several stages. Each is stored and previewed before any is published.
 import type { OperationView, Schemas } from '@evidenced/client';
-import { BRIEFLY, problemOf, type ProjectApi } from '../../api/project-api';
-import { refreshReads } from '../../api/query';
-import { listedIfCutOff } from '../../api/unfinished';
+import { BRIEFLY, problemOf, type ProjectApi } from '../../../api/project-api';
+import { refreshReads } from '../../../api/query';
+import { listedIfCutOff } from '../../../api/unfinished';
 import { isSame, tidied, type Edited, type Profile } from './criteria';
 import { votesPolicyOf } from './votes-policy-field';
 
@@ -18,6 +18,10 @@ export type Preview = {
 type OnProgress = (operation: OperationView) => void;
 
 const PUBLISHING = { label: 'Change the criteria', advice: 'Check that every screening stage has the change.' };
+
+/** An imported decision has no votes. */
+export const hasDecisions = ({ votes, rechecks }: Preview): boolean =>
+  votes > 0 || rechecks.some(({ studies }) => studies > 0);
 
 const quorumOf = ({ mode, reviewers }: Schemas['AgreementInput']): number => (mode === 'single' ? 1 : (reviewers ?? 2));
 

@@ -1,7 +1,7 @@
 // Says that a change has reached another stage but not this one, until the lead finishes or drops it.
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { useProject } from '../../api/context';
-import { Button } from '../../ui/controls';
+import { useProject } from '../../../api/context';
+import { Button } from '../../../ui/controls';
 import { aheadOf, type Edited, type Profile } from './criteria';
 import type { CriteriaEdit } from './criteria-edit';
 

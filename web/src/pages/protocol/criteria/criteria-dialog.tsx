@@ -1,15 +1,12 @@
 // The last step before criteria are published: what happens to each stage's votes.
-import { count } from '../../rules/format';
-import { Form } from '../../ui/controls';
-import { Dialog } from '../../ui/dialog';
+import { count } from '../../../rules/format';
+import { Form } from '../../../ui/controls';
+import { Dialog } from '../../../ui/dialog';
 import { namesOf } from './criteria';
-import type { Preview } from './criteria-publication';
+import { hasDecisions, type Preview } from './criteria-publication';
 import { VotesPolicyField } from './votes-policy-field';
 
 type Props = { previews: Preview[]; onPublish: (data: FormData) => Promise<void>; onClose: () => void };
-
-/** An imported decision has no votes. */
-const hasDecisions = ({ votes, rechecks }: Preview) => votes > 0 || rechecks.some(({ studies }) => studies > 0);
 
 export function CriteriaDialog({ previews, onPublish, onClose }: Props) {
   return (

@@ -5,9 +5,9 @@ import { explainStale } from '../../api/failure';
 import { isUpgradePending, METHODS_LEVEL } from '../../api/upgrade';
 import { comparesArms, measureOf, proposedMethods } from '../../rules/analysis';
 import type { Scope } from '../../rules/outcome-meaning';
-import { Button, Field, Form, textOf } from '../../ui/controls';
-import { Dialog } from '../../ui/dialog';
+import { Field, textOf } from '../../ui/controls';
 import { Select } from '../../ui/select';
+import { PassageForm } from './passage-form';
 import { measuresOf, plannedAnalysis, type ListedOutcome } from './planned-analysis';
 
 type Measure = Schemas['EffectMeasure'];
@@ -19,10 +19,11 @@ type Props = {
   onClose: () => void;
 };
 
-export function PlanDialog({ outcomes, sorting, methods, scope, onClose }: Props) {
+export function PlanEditor({ outcomes, sorting, methods, scope, onClose }: Props) {
   const { api } = useProject();
   const [at, setAt] = useState(0);
   const [chosen, setChosen] = useState<Measure>();
+  const [isTyped, setTyped] = useState(false);
   const outcome = outcomes[at]!;
   const measures = measuresOf(outcome);
   const measure = chosen && measures.includes(chosen) ? chosen : measures[0]!;
@@ -41,8 +42,8 @@ export function PlanDialog({ outcomes, sorting, methods, scope, onClose }: Props
     onClose();
   }
   return (
-    <Dialog title="Plan an analysis" onClose={onClose}>
-      <Form submit="Add the analysis" onSubmit={save}>
+    <PassageForm submit="Add the analysis" isUnsaved={isTyped} onSave={save} onCancel={onClose}>
+      <div class="stack" role="group" aria-label="Plan an analysis" onInput={() => setTyped(true)}>
         <Select
           label="Outcome"
           options={outcomes.map(({ label }, index) => [String(index), label])}
@@ -71,8 +72,7 @@ export function PlanDialog({ outcomes, sorting, methods, scope, onClose }: Props
         <p class="muted">
           It uses the protocol’s statistical methods. Open the analysis afterwards to change those, or to add subgroups.
         </p>
-      </Form>
-      <Button onClick={onClose}>Cancel</Button>
-    </Dialog>
+      </div>
+    </PassageForm>
   );
 }

@@ -1,9 +1,9 @@
 // The fields of profiles that have the same criteria. What they share is asked once.
-import { Choice, Field } from '../../ui/controls';
+import { Choice, Field } from '../../../ui/controls';
 import { namesOf, runsOf, shares } from './criteria';
 import type { CriteriaEdit } from './criteria-edit';
-import { LabelList } from './label-list';
-import { VersionBadge } from './version-badge';
+import { LabelList } from '../../../components/definitions/label-list';
+import { VersionBadge } from '../../../components/definitions/version-badge';
 
 const AGREEMENT_RULES = [
   ['reasonsMustMatch', 'Different exclusion reasons are a conflict'],

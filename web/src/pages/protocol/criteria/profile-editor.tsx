@@ -1,8 +1,9 @@
 // The criteria, exclusion reasons and rules of one screening stage, or of several that have the same criteria.
-import { useProject } from '../../api/context';
-import { DeleteButton } from '../../components/stages/delete-button';
-import { Button, Form } from '../../ui/controls';
-import { Card, Note } from '../../ui/layout';
+import { useProject } from '../../../api/context';
+import { DeleteButton } from '../../../components/stages/delete-button';
+import { Button } from '../../../ui/controls';
+import { Note } from '../../../ui/layout';
+import { PassageForm } from '../passage-form';
 import { isSame, namesOf, type Profile } from './criteria';
 import type { CriteriaEdit } from './criteria-edit';
 import { ProfileFields } from './profile-fields';
@@ -13,10 +14,11 @@ type Props = {
   differing?: Profile;
   isCompleted: boolean;
   onSeparate: () => void;
-  onPreview: () => Promise<void>;
+  onSave: () => Promise<void>;
+  onCancel: () => void;
 };
 
-export function ProfileCard({ edits, differing, isCompleted, onSeparate, onPreview }: Props) {
+export function ProfileEditor({ edits, differing, isCompleted, onSeparate, onSave, onCancel }: Props) {
   const { api, stages } = useProject();
   const { view, definition } = edits[0]!;
   const isShared = edits.length > 1;
@@ -24,26 +26,25 @@ export function ProfileCard({ edits, differing, isCompleted, onSeparate, onPrevi
   const notes = [...new Set(edits.flatMap(({ note }) => note ?? []))];
   const criteria = differing?.definition?.criteria;
 
-  function preview() {
+  function save() {
     // Stored again, because another tab may have taken over the stored copy.
     for (const { note, change } of edits) if (note) change({});
-    return onPreview();
+    return onSave();
   }
 
   return (
-    <Card
-      title={isShared ? 'Screening criteria' : view.name}
-      actions={
-        isShared ? (
-          <Button onClick={onSeparate}>Edit each stage separately</Button>
-        ) : (
-          !isUsed && (
-            <DeleteButton name={view.name} begin={() => api.delete('/profiles/{profile}', { profile: view.id })} />
-          )
-        )
-      }
-    >
-      {isShared && <p class="muted">A change applies to {namesOf(edits)}.</p>}
+    <section class="stack tight">
+      <div class="row">
+        <h3 class="grow">{isShared ? 'Screening criteria' : view.name}</h3>
+        {isShared && (
+          <Button kind="quiet" onClick={onSeparate}>
+            Edit each stage separately
+          </Button>
+        )}
+        {!isUsed && (
+          <DeleteButton name={view.name} begin={() => api.delete('/profiles/{profile}', { profile: view.id })} />
+        )}
+      </div>
       {isCompleted && (
         <Note>Screening is completed here. To change these criteria, reopen the stage under Settings.</Note>
       )}
@@ -58,20 +59,15 @@ export function ProfileCard({ edits, differing, isCompleted, onSeparate, onPrevi
           </Button>
         </div>
       )}
-      <Form keepsInput submit="Preview the change" onSubmit={preview}>
+      <PassageForm
+        isUnsaved={notes.length > 0}
+        onSave={save}
+        onCancel={onCancel}
+        footer={isShared && <small class="grow">A change applies to {namesOf(edits)}.</small>}
+      >
         <ProfileFields edits={edits} />
-      </Form>
-      {notes.length > 0 && (
-        <Note tone="warn">
-          <span class="grow">{notes.join(' ')}</span>
-          <Button
-            confirm="Discard your changes to these criteria?"
-            onClick={() => edits.forEach(({ discard }) => discard())}
-          >
-            Discard my changes
-          </Button>
-        </Note>
-      )}
-    </Card>
+        {notes.length > 0 && <p class="warn toned">{notes.join(' ')}</p>}
+      </PassageForm>
+    </section>
   );
 }

@@ -1,10 +1,10 @@
 // What a publication of criteria does to the votes that were cast.
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
-import { useAll } from '../../api/query';
-import { count } from '../../rules/format';
-import { RadioList } from '../../ui/controls';
-import { Note } from '../../ui/layout';
+import { useAll } from '../../../api/query';
+import { count } from '../../../rules/format';
+import { RadioList } from '../../../ui/controls';
+import { Note } from '../../../ui/layout';
 import type { Preview } from './criteria-publication';
 
 type Policy = Schemas['PublicationPolicy'];

@@ -1,7 +1,7 @@
 // The unpublished edits of one profile, which are kept in this browser.
 import { useLayoutEffect } from 'preact/hooks';
-import { rebaseCriteria } from '../../rules/rebase-criteria';
-import { useUnsent } from '../../ui/unsent';
+import { rebaseCriteria } from '../../../rules/rebase-criteria';
+import { useUnsent } from '../../../ui/unsent';
 import { isSame, tidied, type Definition, type Edited, type Profile } from './criteria';
 
 /** `base` is the version at the first edit. `from` is what `definition` is an edit of; 0.4.0 did not store it. */

@@ -1,0 +1,49 @@
+import type { Schemas } from '@evidenced/client';
+import { useProject } from '../../api/context';
+import { dateTime } from '../../rules/format';
+import { REASON } from '../../rules/protocol';
+import { TextPassage } from './text-passage';
+import { useEdits } from './use-edits';
+import { useMayEdit } from './use-may-edit';
+
+export function Amendment({ amendment }: { amendment: Schemas['Amendment'] }) {
+  const { api } = useProject();
+  const mayEdit = useMayEdit();
+  const { id, at, summary, before, after, reason, reasonVersion } = amendment;
+  const draft = useEdits(`reason ${id}`);
+  const wording = (label: string, text?: string) =>
+    text && (
+      <div>
+        <dt>{label}</dt>
+        <dd class="lines">{text}</dd>
+      </div>
+    );
+  return (
+    <li>
+      <p>
+        {summary} <small>{dateTime(at)}</small>
+      </p>
+      <dl class="statements">
+        {wording('Removed', before)}
+        {wording('Added', after)}
+        <div>
+          <dt>Reason</dt>
+          <dd>
+            <TextPassage
+              draft={draft}
+              fields={[REASON]}
+              stored={{ reason }}
+              action={reason ? 'Edit the reason' : 'Add a reason'}
+              absent={reason || !mayEdit ? undefined : 'gap'}
+              onSave={(values) =>
+                api.post('/protocol/reasons', {}, { amendmentId: id, baseVersion: reasonVersion, ...values })
+              }
+            >
+              <p class={reason ? 'lines' : 'muted'}>{reason ?? 'Not stated.'}</p>
+            </TextPassage>
+          </dd>
+        </div>
+      </dl>
+    </li>
+  );
+}

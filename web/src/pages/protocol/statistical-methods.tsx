@@ -1,0 +1,40 @@
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { isUpgradePending, METHODS_LEVEL } from '../../api/upgrade';
+import { count } from '../../rules/format';
+import { methodFacts, type Methods } from './methods';
+import { MethodsEditor } from './methods-editor';
+import { Passage } from './passage';
+
+type Props = { methods: Methods; ownModelCount: number };
+
+export function StatisticalMethods({ methods, ownModelCount }: Props) {
+  const { archived } = useProject();
+  const [isEditing, setEditing] = useState(false);
+  const isChosen = methods.version > 0;
+  const mayChoose = !archived && !isUpgradePending(METHODS_LEVEL);
+  return (
+    <Passage
+      action={`${isChosen ? 'Change' : 'Choose'} the methods`}
+      onEdit={mayChoose ? () => setEditing(true) : undefined}
+      editor={
+        isEditing && <MethodsEditor stored={methods} ownModelCount={ownModelCount} onClose={() => setEditing(false)} />
+      }
+    >
+      <dl class="statements wide-labels">
+        {Object.entries(methodFacts(methods)).map(([label, text]) => (
+          <div key={label}>
+            <dt>{label}</dt>
+            <dd>{text}</dd>
+          </div>
+        ))}
+      </dl>
+      {!isChosen && mayChoose && (
+        <p class="muted">These are the defaults. Once you choose, a later change is an amendment.</p>
+      )}
+      {ownModelCount > 0 && (
+        <p class="muted">{count(ownModelCount, 'analysis has', 'analyses have')} another model or interval.</p>
+      )}
+    </Passage>
+  );
+}
