@@ -1,7 +1,15 @@
 // Where the eight columns of a summary of findings go on the screen.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { headingsOf, levelsOf, notesOf, resultsOf, sizeOf, spreadOf } from '../../web/src/rules/findings-columns.js';
+import {
+  headingsOf,
+  levelsOf,
+  notesOf,
+  resultsOf,
+  sizeOf,
+  spreadOf,
+  termsOf,
+} from '../../web/src/rules/findings-columns.js';
 
 type Row = Parameters<typeof levelsOf>[0];
 
@@ -80,4 +88,11 @@ test('a row names its size as far as that is known, and has only its own notes',
     { mark: 'b', text: 'Of this row.' },
   ];
   assert.deepEqual(notesOf(rowOf({}), { footnotes }), ['Of this row.']);
+});
+
+test('a number needed to harm is explained only where an interval reaches one', () => {
+  const termsWith = (numberNeeded?: object) => termsOf({ rows: [rowOf({}, { effects: [{ numberNeeded }] })] });
+  assert.deepEqual(termsWith(), []);
+  assert.deepEqual(termsWith({ estimate: '13', best: '9' }), ['NNTB']);
+  assert.deepEqual(termsWith({ estimate: '13', best: '9', worst: '-80' }), ['NNTB', 'NNTH']);
 });

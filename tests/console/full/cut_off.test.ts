@@ -57,7 +57,6 @@ story('criteria keep their text and a reason that another tab has published', as
     other = await secondTab(page, review);
   async function publish(tab: Page, version: number) {
     await click(tab, 'Save');
-    await click(tab, 'Publish');
     await click(tab, 'Edit the criteria');
     await sees(tab, new RegExp(`^Version ${version}`));
   }

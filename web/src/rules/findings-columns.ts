@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { EFFECT_MEASURES } from './effect-measures';
 import { count } from './format';
+import type { Term } from './statistical-terms';
 
 type Row = Schemas['GradeRowView'];
 type Table = Pick<Schemas['GradeTableView'], 'columns' | 'definition' | 'rows' | 'footnotes'>;
@@ -83,6 +84,15 @@ export const spreadOf = (row: Row, { columns }: Pick<Table, 'columns'>): [headin
   [COLUMN.intervention, COLUMN.comparator, COLUMN.difference]
     .map((column): [string, string] => [columns[column]!, linesOf(row, column).join(' ')])
     .filter(([, text]) => text);
+
+/** The numbers needed to treat that the table shows. They are above 0 for a benefit, and below for a harm. */
+export function termsOf({ rows }: Pick<Table, 'rows'>): Term[] {
+  const numbers = rows
+    .flatMap(({ effects }) => effects.flatMap(({ numberNeeded }) => numberNeeded ?? []))
+    .flatMap(({ estimate, best, worst }) => [estimate, best, worst].map(Number));
+  const terms: (Term | false)[] = [numbers.some((n) => n > 0) && 'NNTB', numbers.some((n) => n < 0) && 'NNTH'];
+  return terms.filter((term) => term !== false);
+}
 
 export function notesOf({ cells }: Row, { footnotes }: Pick<Table, 'footnotes'>): string[] {
   const marks = cells.flatMap((cell) => cell.marks);

@@ -2,6 +2,8 @@ import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { explainStale } from '../../api/failure';
+import { Terms } from '../../components/terms/terms';
+import { termsOf } from '../../rules/findings-columns';
 import { Button } from '../../ui/controls';
 import { Icon } from '../../ui/icon';
 import { MoreMenu } from '../../ui/more-menu';
@@ -72,6 +74,7 @@ export function TableSection({ table, onNewTable }: Props) {
         onEdit={(rowId) => show('row', rowId)}
       />
       <TableNotes table={table} />
+      <Terms of={termsOf(table)} />
       {open?.dialog === 'rating' && rated && <RatingDialog table={table} row={rated} onClose={close} />}
       {open?.dialog === 'row' && <RowDialog table={table} rowId={open.rowId} onClose={close} />}
       {open?.dialog === 'title' && <TitleDialog table={table} onClose={close} />}

@@ -1,7 +1,9 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { explainStale } from '../../api/failure';
+import { Terms } from '../../components/terms/terms';
 import { count } from '../../rules/format';
+import { methodTerms } from '../../rules/statistical-terms';
 import { Choice } from '../../ui/controls';
 import { Select } from '../../ui/select';
 import { MODELS, RATIO_TESTS, TRIM_AND_FILL } from '../../rules/model-names';
@@ -41,6 +43,7 @@ export function MethodsEditor({ stored, ownModelCount, onClose }: Props) {
         onChange={(model) => model && change({ model })}
       />
       {hasRandomEffects(methods) && flag('hartungKnapp', 'Hartung-Knapp interval')}
+      <Terms of={methodTerms(methods.model, hasRandomEffects(methods) && methods.hartungKnapp)} />
       {ownModelCount > 0 && (
         <Choice checked={changesAll} onChange={() => setChangesAll(!changesAll)}>
           Also change the {count(ownModelCount, 'analysis that has', 'analyses that have')} another model or interval

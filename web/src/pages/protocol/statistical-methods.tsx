@@ -1,7 +1,9 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { isUpgradePending, METHODS_LEVEL } from '../../api/upgrade';
+import { Terms } from '../../components/terms/terms';
 import { count } from '../../rules/format';
+import { methodTerms } from '../../rules/statistical-terms';
 import { methodFacts, type Methods } from './methods';
 import { MethodsEditor } from './methods-editor';
 import { Passage } from './passage';
@@ -35,6 +37,7 @@ export function StatisticalMethods({ methods, ownModelCount }: Props) {
       {ownModelCount > 0 && (
         <p class="muted">{count(ownModelCount, 'analysis has', 'analyses have')} another model or interval.</p>
       )}
+      <Terms of={methodTerms(methods.model, methods.hartungKnapp)} />
     </Passage>
   );
 }
