@@ -3,8 +3,8 @@
 
 #include "evidenced/base/arena.h"
 #include "synthesis/formats/figures/bias_svg.h"
+#include "synthesis/formats/figures/plot.h"
 #include "synthesis/formats/figures/strip.h"
-#include "synthesis/formats/figures/svg_text.h"
 
 #include <assert.h>
 
@@ -77,17 +77,10 @@ static struct evd_svg_block wrap(const struct drawing *drawing, struct evd_text 
     return block;
 }
 
-static void place(struct drawing *drawing, const struct evd_svg_block *block, int x, int y, bool is_bold) {
-    evd_buffer_print(drawing->out, "<g transform=\"translate(%d %d)\"%s>", x, y,
-                     is_bold ? " font-weight=\"bold\"" : "");
-    evd_buffer_add_text(drawing->out, evd_buffer_text(&block->markup));
-    evd_buffer_add_text(drawing->out, EVD_TEXT("</g>\n"));
-}
-
 static void draw_paragraph(struct drawing *drawing, struct evd_text text) {
     struct evd_svg_block block = wrap(drawing, text, drawing->width - 2 * MARGIN);
     evd_strip_break(drawing->strip, drawing->y);
-    place(drawing, &block, MARGIN, drawing->y, false);
+    evd_plot_place(drawing->out, &block, MARGIN, drawing->y, "");
     drawing->y += block.height;
 }
 
@@ -112,7 +105,7 @@ void evd_bias_draw_light(struct evd_buffer *out, enum evd_judgement judgement, i
 static void draw_tool_name(struct drawing *drawing) {
     if (!drawing->figure->is_named) return;
     struct evd_svg_block name = wrap(drawing, evd_bias_tool_name(drawing->figure->tool), drawing->width - 2 * MARGIN);
-    place(drawing, &name, MARGIN, drawing->y + GAP, true);
+    evd_plot_place(drawing->out, &name, MARGIN, drawing->y + GAP, EVD_PLOT_BOLD);
     drawing->y += GAP + name.height + ROW_PADDING;
 }
 
@@ -252,7 +245,7 @@ static void draw_lights(struct drawing *drawing) {
         if (at % 2 == 0)
             evd_buffer_print(drawing->out, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#f3f3f3\"/>\n",
                              MARGIN, drawing->y, drawing->width - 2 * MARGIN, height);
-        place(drawing, &name, MARGIN + ROW_PADDING, drawing->y + ROW_PADDING, false);
+        evd_plot_place(drawing->out, &name, MARGIN + ROW_PADDING, drawing->y + ROW_PADDING, "");
         for (size_t i = drawing->first; i < drawing->end; i++)
             draw_named_light(drawing->out, figure->rows[at].judgements[i], evd_bias_cell(&figure->rows[at], i),
                              centre_of(drawing, i), drawing->y + height / 2);
@@ -394,7 +387,8 @@ static void draw_bar(struct drawing *drawing, size_t column) {
     for (size_t i = 0; i < figure->count; i++)
         counts[figure->rows[i].judgements[column]]++;
     evd_strip_break(drawing->strip, drawing->y);
-    place(drawing, &name, MARGIN, drawing->y + (height - name.height) / 2, is_overall(figure->tool, column));
+    evd_plot_place(drawing->out, &name, MARGIN, drawing->y + (height - name.height) / 2,
+                   is_overall(figure->tool, column) ? EVD_PLOT_BOLD : "");
     for (enum evd_judgement judgement = EVD_JUDGEMENT_LOW; (int)judgement < EVD_JUDGEMENTS; judgement++) {
         if (counts[judgement] == 0) continue;
         draw_segment(drawing, judgement, legend.names[judgement], counts[judgement],

@@ -67,11 +67,6 @@ static struct evd_svg_block wrap(struct evd_text text, int width, int most_lines
     return block;
 }
 
-static void place(struct evd_buffer *out, const struct evd_svg_block *block, int x, int y, const char *attributes) {
-    evd_buffer_print(out, "<g transform=\"translate(%d %d)\"%s>" EVD_TEXT_FMT "</g>\n", x, y, attributes,
-                     EVD_TEXT_ARG(evd_buffer_text(&block->markup)));
-}
-
 static int line_width(struct evd_text text) {
     return evd_svg_text_width(text) * 10 / 9 + 4;
 }
@@ -108,7 +103,7 @@ static int64_t largest_cell(const struct evd_count_result *result) {
 
 static void draw_note(const struct evd_count_result *result, int width, struct evd_strip *foot) {
     const struct evd_svg_block note = wrap(result->note, width - 2 * MARGIN, 2 * NAME_LINES, foot->markup.arena);
-    place(&foot->markup, &note, MARGIN, foot->height + GAP, "");
+    evd_plot_place(&foot->markup, &note, MARGIN, foot->height + GAP, "");
     foot->height += GAP + note.height;
 }
 
@@ -126,7 +121,7 @@ static struct evd_figure_pages draw_bars(const struct evd_synthesis_result *whol
     struct evd_strip *head = evd_strip_new(arena, true), *body = evd_strip_new(arena, true),
                      *foot = evd_strip_new(arena, true);
     const struct evd_svg_block title = wrap(result->rows->label, names, NAME_LINES, arena);
-    place(&head->markup, &title, left - GAP, 0, EVD_PLOT_BOLD EVD_PLOT_END);
+    evd_plot_place(&head->markup, &title, left - GAP, 0, EVD_PLOT_BOLD EVD_PLOT_END);
     evd_plot_text(&head->markup, left, title.height - LINE, EVD_PLOT_BOLD, "Studies");
     head->height = title.height + PADDING;
     for (size_t i = 0, cell = 0; i < result->rows->categories.count; i++) {
@@ -138,8 +133,8 @@ static struct evd_figure_pages draw_bars(const struct evd_synthesis_result *whol
             evd_text_print(arena, "%s (%s)", evd_count_digits((size_t)row->study_count, arena),
                            evd_count_percent(row->study_count, result->study_count, arena));
         evd_strip_break(body, body->height);
-        place(&body->markup, &name, left - GAP, body->height + PADDING,
-              row->is_missing ? EVD_PLOT_END EVD_PLOT_ITALIC : EVD_PLOT_END);
+        evd_plot_place(&body->markup, &name, left - GAP, body->height + PADDING,
+                       row->is_missing ? EVD_PLOT_END EVD_PLOT_ITALIC : EVD_PLOT_END);
         if (row->study_count > 0) {
             begin_cell(whole, cell++, &body->markup);
             evd_buffer_print(&body->markup,
@@ -218,8 +213,8 @@ static const struct evd_strip *draw_map_head(const struct map *map) {
                                              NAME_LINES, map->arena),
                                down = wrap(result->rows->label, map->names, NAME_LINES, map->arena);
     const int bottom = clamp(across.height + PADDING + headings_height(map), down.height, INT32_MAX);
-    place(&head->markup, &across, (map->left + right_of(map)) / 2, 0, EVD_PLOT_BOLD EVD_PLOT_MIDDLE);
-    place(&head->markup, &down, map->left - GAP, bottom - down.height, EVD_PLOT_BOLD EVD_PLOT_END);
+    evd_plot_place(&head->markup, &across, (map->left + right_of(map)) / 2, 0, EVD_PLOT_BOLD EVD_PLOT_MIDDLE);
+    evd_plot_place(&head->markup, &down, map->left - GAP, bottom - down.height, EVD_PLOT_BOLD EVD_PLOT_END);
     for (size_t at = map->first; at < map->end; at++) {
         const struct evd_svg_block name = heading_of(map, at);
         evd_buffer_print(&head->markup, "<g%s>", style_of(&result->columns->categories.items[at]));
@@ -227,7 +222,7 @@ static const struct evd_strip *draw_map_head(const struct map *map) {
             evd_buffer_print(&head->markup, "<g transform=\"translate(%d %d) rotate(-90)\">" EVD_TEXT_FMT "</g>",
                              centre_of(map, at) - name.height / 2, bottom, EVD_TEXT_ARG(evd_buffer_text(&name.markup)));
         else
-            place(&head->markup, &name, centre_of(map, at), bottom - name.height, EVD_PLOT_MIDDLE);
+            evd_plot_place(&head->markup, &name, centre_of(map, at), bottom - name.height, EVD_PLOT_MIDDLE);
         evd_buffer_add_text(&head->markup, EVD_TEXT("</g>\n"));
     }
     evd_plot_text(&head->markup, right_of(map) + TOTAL_WIDTH, bottom - LINE, EVD_PLOT_BOLD EVD_PLOT_END, "All");
@@ -269,8 +264,8 @@ static const struct evd_strip *draw_map_body(const struct map *map) {
                   middle = body->height + height / 2;
         evd_strip_break(body, body->height);
         draw_grid(map, body->height, height, &body->markup);
-        place(&body->markup, &name, map->left - GAP, middle - name.height / 2,
-              row->is_missing ? EVD_PLOT_END EVD_PLOT_ITALIC : EVD_PLOT_END);
+        evd_plot_place(&body->markup, &name, map->left - GAP, middle - name.height / 2,
+                       row->is_missing ? EVD_PLOT_END EVD_PLOT_ITALIC : EVD_PLOT_END);
         for (; cell < result->cells.count && result->cells.items[cell].row == (int64_t)i; cell++) {
             const size_t column = (size_t)result->cells.items[cell].column;
             if (column >= map->first && column < map->end) draw_bubble(map, cell, middle, &body->markup);

@@ -57,9 +57,6 @@ struct evd_forest_layout evd_forest_lay_out(const struct evd_meta_report *report
  */
 void evd_forest_choose_axis(struct evd_forest_layout *layout, struct evd_arena *arena);
 
-/** From the natural scale to a value of the axis, which is linear for proportions and correlations. */
-double evd_forest_axis_value(const struct evd_forest_layout *layout, double value);
-
 /** A total that failed has a line too, which says so. */
 static inline bool evd_forest_has_total_line(const struct evd_meta_fit *fit) {
     return fit->status != EVD_META_NOT_POOLED && fit->row_count > 1;

@@ -3,23 +3,18 @@
 
 #include "evidenced/base/arena.h"
 
-#include <float.h>
 #include <math.h>
 
 #define SLIGHT_SHARE 0.01 /* of the weight */
 #define LARGEST_END  1e29 /* and its inverse on a logarithmic axis: see evd_axis_cover */
 
-double evd_forest_axis_value(const struct evd_forest_layout *layout, double value) {
-    return layout->axis.is_logarithmic ? log(fmax(value, DBL_MIN)) : value;
-}
-
 /* As values of the axis. A logarithmic one has no place for a rate of 0, so only the upper limit of that counts. */
 static struct evd_meta_shown on_axis(const struct evd_forest_layout *layout, struct evd_meta_shown shown) {
     if (layout->axis.is_logarithmic && shown.is_exact && shown.estimate == 0)
         shown.lower = shown.estimate = shown.upper / 10;
-    return (struct evd_meta_shown){.estimate = evd_forest_axis_value(layout, shown.estimate),
-                                   .lower = evd_forest_axis_value(layout, shown.lower),
-                                   .upper = evd_forest_axis_value(layout, shown.upper)};
+    return (struct evd_meta_shown){.estimate = evd_axis_value(&layout->axis, shown.estimate),
+                                   .lower = evd_axis_value(&layout->axis, shown.lower),
+                                   .upper = evd_axis_value(&layout->axis, shown.upper)};
 }
 
 struct extent {
@@ -107,8 +102,8 @@ void evd_forest_choose_axis(struct evd_forest_layout *layout, struct evd_arena *
     bool has_lower = ends->has_lower && can_show(layout, ends->lower),
          has_upper = ends->has_upper && can_show(layout, ends->upper);
     double first = axis->ticks[0], last = axis->ticks[axis->tick_count - 1];
-    double lower = has_lower ? evd_forest_axis_value(layout, ends->lower) : first,
-           upper = has_upper ? evd_forest_axis_value(layout, ends->upper) : last;
+    double lower = has_lower ? evd_axis_value(&layout->axis, ends->lower) : first,
+           upper = has_upper ? evd_axis_value(&layout->axis, ends->upper) : last;
     if (!has_upper && lower >= upper) upper = lower + (last - first);
     if (!has_lower && lower >= upper) lower = upper - (last - first);
     if (!(has_lower || has_upper) || !are_apart(lower, upper)) return;

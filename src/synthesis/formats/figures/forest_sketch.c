@@ -44,11 +44,11 @@ static const char *fitted(struct evd_text text, int width, struct evd_arena *are
 }
 
 static double x_of(const struct sketch *sketch, double value) {
-    return evd_axis_position(&sketch->layout.axis, evd_forest_axis_value(&sketch->layout, value));
+    return evd_axis_position(&sketch->layout.axis, evd_axis_value(&sketch->layout.axis, value));
 }
 
 static int side_of(const struct sketch *sketch, double value) {
-    return evd_axis_side(&sketch->layout.axis, evd_forest_axis_value(&sketch->layout, value));
+    return evd_axis_side(&sketch->layout.axis, evd_axis_value(&sketch->layout.axis, value));
 }
 
 static void draw_arrows(struct sketch *sketch, struct evd_meta_shown shown) {

@@ -35,11 +35,11 @@ static struct drawing drawing_on(struct evd_strip *strip, const struct evd_fores
 }
 
 static double x_of(const struct drawing *drawing, double value) {
-    return evd_axis_position(&drawing->layout->axis, evd_forest_axis_value(drawing->layout, value));
+    return evd_axis_position(&drawing->layout->axis, evd_axis_value(&drawing->layout->axis, value));
 }
 
 static int side_of(const struct drawing *drawing, double value) {
-    return evd_axis_side(&drawing->layout->axis, evd_forest_axis_value(drawing->layout, value));
+    return evd_axis_side(&drawing->layout->axis, evd_axis_value(&drawing->layout->axis, value));
 }
 
 static void draw_cell(struct drawing *drawing, int end, const char *text) {
@@ -370,7 +370,7 @@ static bool shows_null(const struct evd_forest_layout *layout) {
 
 size_t evd_forest_rules(const struct evd_forest_layout *layout, struct evd_strip_rule ret_rules[2]) {
     const struct evd_meta_fit *total = &layout->report->result->overall;
-    double pooled = evd_forest_axis_value(layout, total->shown.estimate);
+    double pooled = evd_axis_value(&layout->axis, total->shown.estimate);
     size_t count = 0;
     if (shows_null(layout))
         ret_rules[count++] =

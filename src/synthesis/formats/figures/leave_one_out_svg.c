@@ -6,7 +6,6 @@
 #include "synthesis/formats/figures/strip.h"
 #include "synthesis/formats/figures/svg_text.h"
 
-#include <float.h>
 #include <math.h>
 #include <stdlib.h>
 
@@ -52,12 +51,8 @@ size_t evd_meta_leave_one_out_count(const struct evd_meta_result *result) {
     return count;
 }
 
-static double axis_value(const struct plot *plot, double value) {
-    return plot->axis.is_logarithmic ? log(fmax(value, DBL_MIN)) : value;
-}
-
 static double x_of(const struct plot *plot, double value) {
-    return evd_axis_position(&plot->axis, axis_value(plot, value));
+    return evd_axis_position(&plot->axis, evd_axis_value(&plot->axis, value));
 }
 
 static const char *effect_of(const struct plot *plot, struct evd_meta_shown shown) {
@@ -69,8 +64,8 @@ static const char *effect_of(const struct plot *plot, struct evd_meta_shown show
 /* A logarithmic axis has no place for an exact rate of 0. */
 static void include(const struct plot *plot, struct evd_meta_shown shown, struct evd_meta_interval *range, int *width) {
     const bool is_off_axis = plot->axis.is_logarithmic && shown.lower <= 0;
-    range->lower = fmin(range->lower, axis_value(plot, is_off_axis ? shown.upper / 10 : shown.lower));
-    range->upper = fmax(range->upper, axis_value(plot, shown.upper));
+    range->lower = fmin(range->lower, evd_axis_value(&plot->axis, is_off_axis ? shown.upper / 10 : shown.lower));
+    range->upper = fmax(range->upper, evd_axis_value(&plot->axis, shown.upper));
     *width = (int)fmax(*width, evd_plot_paragraph_width(effect_of(plot, shown)));
 }
 

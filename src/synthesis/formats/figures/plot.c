@@ -1,9 +1,9 @@
 #include "synthesis/formats/figures/plot.h"
 
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
-#include "synthesis/formats/figures/svg_text.h"
 
 #include <assert.h>
+#include <float.h>
 #include <math.h>
 #include <stdlib.h>
 
@@ -24,6 +24,11 @@ int evd_plot_paragraph(struct evd_buffer *out, double x, int y, int width, const
     *out = block.markup;
     evd_buffer_add_text(out, EVD_TEXT("</g>"));
     return block.height;
+}
+
+void evd_plot_place(struct evd_buffer *out, const struct evd_svg_block *block, int x, int y, const char *attributes) {
+    evd_buffer_print(out, "<g transform=\"translate(%d %d)\"%s>" EVD_TEXT_FMT "</g>\n", x, y, attributes,
+                     EVD_TEXT_ARG(evd_buffer_text(&block->markup)));
 }
 
 int evd_plot_paragraph_width(const char *text) {
@@ -136,6 +141,10 @@ void evd_axis_trim(struct evd_axis *axis, double low, double high) {
     for (size_t i = 1; i + 1 < round.tick_count; i++)
         if (round.ticks[i] > low + margin && round.ticks[i] < high - margin) add_tick(axis, round.ticks[i]);
     add_tick(axis, high);
+}
+
+double evd_axis_value(const struct evd_axis *axis, double natural) {
+    return axis->is_logarithmic ? log(fmax(natural, DBL_MIN)) : natural;
 }
 
 static double fraction_of(const struct evd_axis *axis, double value) {

@@ -3,6 +3,7 @@
 #define SYNTHESIS_FORMATS_FIGURES_PLOT_H
 
 #include "evidenced/base/buffer.h"
+#include "synthesis/formats/figures/svg_text.h"
 
 #define EVD_PLOT_BOLD   " font-weight=\"bold\""
 #define EVD_PLOT_ITALIC " font-style=\"italic\""
@@ -15,6 +16,9 @@ void evd_plot_text(struct evd_buffer *out, double x, int y, const char *attribut
 
 /** Escaped and wrapped. Returns its height. */
 int evd_plot_paragraph(struct evd_buffer *out, double x, int y, int width, const char *attributes, const char *text);
+
+/** Draws a paragraph that is wrapped already. */
+void evd_plot_place(struct evd_buffer *out, const struct evd_svg_block *block, int x, int y, const char *attributes);
 
 /** How much of a width a line may take by evd_svg_text_width. Bold and fallback fonts are wider. */
 static inline int evd_plot_text_room(int width) {
@@ -47,6 +51,9 @@ void evd_axis_cover_all(struct evd_axis *axis, double low, double high);
 
 /** Move the ends of a covering axis to exactly these values, which lie in its range and are well apart. */
 void evd_axis_trim(struct evd_axis *axis, double low, double high);
+
+/** From the natural scale to a value of an axis that is logarithmic or linear. */
+double evd_axis_value(const struct evd_axis *axis, double natural);
 
 /** The position of the value, or of the nearer end. */
 double evd_axis_position(const struct evd_axis *axis, double value);

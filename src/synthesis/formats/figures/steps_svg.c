@@ -8,7 +8,6 @@
 #include "synthesis/formats/figures/svg_text.h"
 
 #include <assert.h>
-#include <float.h>
 #include <math.h>
 
 enum {
@@ -48,24 +47,23 @@ struct panels {
     size_t count, omitted;
 };
 
-static const char *terminated(struct evd_text text, struct evd_arena *arena) {
-    return evd_text_print(arena, EVD_TEXT_FMT, EVD_TEXT_ARG(text)).bytes;
-}
-
 static void add_lines(struct picture *picture, const struct evd_review_changes *changes,
                       const struct evd_analysis_change *change, const struct evd_change_formats *formats) {
     struct evd_arena *arena = picture->body.arena;
     if (change->before != NULL)
-        picture->lines[picture->line_count++] = (struct line){
-            .name = terminated(changes->from->name, arena), .totals = change->before, .format = &formats->before};
+        picture->lines[picture->line_count++] = (struct line){.name = evd_text_copy(arena, changes->from->name).bytes,
+                                                              .totals = change->before,
+                                                              .format = &formats->before};
     for (size_t i = 0; i < change->steps.count; i++) {
         const struct evd_change_step *step = &change->steps.items[i];
-        picture->lines[picture->line_count++] = (struct line){
-            .name = terminated(step->title, arena), .step = step, .totals = step->totals, .format = &formats->steps[i]};
+        picture->lines[picture->line_count++] = (struct line){.name = evd_text_copy(arena, step->title).bytes,
+                                                              .step = step,
+                                                              .totals = step->totals,
+                                                              .format = &formats->steps[i]};
     }
     if (change->after != NULL)
         picture->lines[picture->line_count++] =
-            (struct line){.name = changes->to == NULL ? "Now" : terminated(changes->to->name, arena),
+            (struct line){.name = changes->to == NULL ? "Now" : evd_text_copy(arena, changes->to->name).bytes,
                           .totals = change->after,
                           .format = &formats->after};
     assert(picture->line_count > 0 && picture->line_count <= MOST_LINES);
@@ -92,8 +90,7 @@ static const struct evd_analysis_fit *drawn_fit(const struct picture *picture, c
 }
 
 static double value_of(const struct picture *picture, struct evd_text number) {
-    double value = evd_shown_number(number);
-    return picture->axis.is_logarithmic ? log(fmax(value, DBL_MIN)) : value;
+    return evd_axis_value(&picture->axis, evd_shown_number(number));
 }
 
 static void cover(struct picture *picture, const struct panels *panels) {
@@ -119,7 +116,7 @@ static const char *study_names(const struct evd_change_step *step, struct evd_ar
         evd_buffer_print(&out, "%s" EVD_TEXT_FMT, i > 0 ? ", " : "",
                          EVD_TEXT_ARG(evd_text_cut(step->studies.items[i].label, LABEL_BYTES)));
     if (step->studies.count > MOST_NAMED) evd_buffer_print(&out, " and %zu more", step->studies.count - MOST_NAMED);
-    return terminated(evd_buffer_text(&out), arena);
+    return evd_text_copy(arena, evd_buffer_text(&out)).bytes;
 }
 
 /* side: -1 for a lower limit, and 1 for an upper one. */
@@ -178,7 +175,7 @@ static void draw_line(struct picture *picture, const struct line *line, const st
 
 static void draw_text(struct picture *picture, const char *attributes, struct evd_text text) {
     picture->y += ROW_GAP + evd_plot_paragraph(&picture->body, MARGIN, picture->y, WIDTH - 2 * MARGIN, attributes,
-                                               terminated(text, picture->body.arena));
+                                               evd_text_copy(picture->body.arena, text).bytes);
 }
 
 static void draw_panel(struct picture *picture, const struct evd_text *subgroup) {
@@ -205,7 +202,7 @@ void evd_steps_write_svg(const struct evd_review_changes *changes, const struct 
     evd_axis_draw(&picture.axis, picture.y, &picture.body);
     picture.y += EVD_AXIS_HEIGHT;
     evd_plot_text(&picture.body, PLOT_LEFT + PLOT_WIDTH / 2.0, picture.y, EVD_PLOT_MIDDLE,
-                  terminated(picture.scale->measure_name, arena));
+                  evd_text_copy(arena, picture.scale->measure_name).bytes);
     picture.y += EVD_SVG_LINE_HEIGHT + ROW_GAP;
     if (panels.omitted > 0) draw_text(&picture, "", evd_text_print(arena, "Subgroups not shown: %zu.", panels.omitted));
     if (change->warning.size_bytes > 0) draw_text(&picture, EVD_PLOT_BOLD, change->warning);
