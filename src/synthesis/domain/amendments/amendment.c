@@ -3,6 +3,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/array.h"
 #include "evidenced/domain/forms/measure.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
 #include "evidenced/synthesis/domain/wording/outcomes.h"
 #include "evidenced/synthesis/domain/wording/review_words.h"
@@ -144,13 +145,8 @@ static const struct evd_listed_outcome *without_first_statements(const struct ev
 
 static const struct evd_question_option *option_in(const struct evd_form_version *version, struct evd_text question,
                                                    struct evd_text option) {
-    for (size_t i = 0; version != NULL && i < version->questions.count; i++) {
-        const struct evd_question *each = &version->questions.items[i];
-        if (!evd_text_equal(each->id, question)) continue;
-        for (size_t at = 0; at < each->options.count; at++)
-            if (evd_text_equal(each->options.items[at].id, option)) return &each->options.items[at];
-    }
-    return NULL;
+    const struct evd_question *found = version == NULL ? NULL : EVD_LIST_FIND(version->questions, id, question);
+    return found == NULL ? NULL : EVD_LIST_FIND(found->options, id, option);
 }
 
 /* Its name in `later`. One that is gone stays apart from an outcome that was renamed to its label. */

@@ -1,4 +1,5 @@
 #include "evidenced/synthesis/domain/appraisal/shipped.h"
+#include "evidenced/records/list.h"
 
 bool evd_tool_has_shipped_items(const struct evd_bias_tool *tool, const struct evd_catalogue_tool *shipped) {
     size_t at = 0;
@@ -25,20 +26,16 @@ static size_t item_count_of(const struct evd_catalogue_tool *shipped) {
     return count;
 }
 
-static bool serves(const struct evd_catalogue_tool *shipped, struct evd_text design) {
-    for (size_t i = 0; i < shipped->designs.count; i++)
-        if (evd_text_equal(shipped->designs.items[i], design)) return true;
-    return false;
-}
-
 const struct evd_catalogue_tool *evd_tool_missed_variant(const struct evd_bias_tool *tool, struct evd_text design,
                                                          const struct evd_tool_catalogue *catalogue) {
     const struct evd_catalogue_tool *origin = evd_tool_origin(tool, catalogue);
-    if (origin == NULL || serves(origin, design) || evd_bias_item_count(tool) > item_count_of(origin)) return NULL;
+    if (origin == NULL || evd_texts_contain(origin->designs, design) ||
+        evd_bias_item_count(tool) > item_count_of(origin))
+        return NULL;
     const struct evd_text family = origin->variant_of.size_bytes > 0 ? origin->variant_of : origin->id;
     for (size_t i = 0; i < catalogue->tools.count; i++) {
         const struct evd_catalogue_tool *each = &catalogue->tools.items[i];
-        if (evd_text_equal(each->variant_of, family) && serves(each, design)) return each;
+        if (evd_text_equal(each->variant_of, family) && evd_texts_contain(each->designs, design)) return each;
     }
     return NULL;
 }

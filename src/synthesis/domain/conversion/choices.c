@@ -4,6 +4,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/error_codes.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 
 #include <math.h>
@@ -53,11 +54,7 @@ struct evd_texts evd_conversion_names(unsigned conversions, struct evd_arena *ar
 }
 
 struct evd_text evd_conversion_cell(unsigned conversions, struct evd_arena *arena) {
-    const struct evd_texts names = evd_conversion_names(conversions, arena);
-    struct evd_text all = EVD_TEXT("");
-    for (size_t i = 0; i < names.count; i++)
-        all = evd_names_join(all, "; ", names.items[i], arena);
-    return all;
+    return evd_texts_join(evd_conversion_names(conversions, arena), "; ", arena);
 }
 
 static void note(struct evd_errors *errors, const char *member, const char *message) {
@@ -76,10 +73,7 @@ void evd_conversions_check(const struct evd_analysis_conversions *conversions, s
         note(errors, "comparatorRisk", "The comparator's risk is used only to convert other ratios.");
     struct evd_uuid_map studies;
     evd_uuid_map_init(&studies, errors->arena, conversions->signs.count + 1);
-    for (size_t i = 0; i < conversions->signs.count; i++) {
-        struct evd_conversion_sign *sign = &conversions->signs.items[i];
-        if (evd_uuid_map_get(&studies, sign->study) != NULL)
+    for (size_t i = 0; i < conversions->signs.count; i++)
+        if (!evd_uuid_map_add(&studies, conversions->signs.items[i].study))
             note(errors, evd_text_print(errors->arena, "signs/%zu", i).bytes, "This study is listed twice.");
-        evd_uuid_map_put(&studies, sign->study, sign);
-    }
 }

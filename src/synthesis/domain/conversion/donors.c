@@ -27,8 +27,7 @@ static void add_result(struct evd_sd_donors *donors, const struct evd_analysis_r
     if (result->participants < 2) return; /* its SD would have no weight */
     const uintptr_t address = (uintptr_t)result;
     const evd_uuid own = evd_uuid_derive("result", &(struct evd_text){(const char *)&address, sizeof address}, 1);
-    if (evd_uuid_map_get(&donors->counted, own) != NULL) return;
-    evd_uuid_map_put(&donors->counted, own, donors);
+    if (!evd_uuid_map_add(&donors->counted, own)) return;
     const evd_uuid scale = scale_of(rules, study, result);
     struct donor *donor = evd_uuid_map_get(&donors->by_scale, scale);
     if (donor == NULL || !evd_uuid_equal(donor->study, study)) {

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/printable.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/count_values.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 
@@ -34,8 +35,8 @@ struct cell {
     struct cell *next;
     evd_uuid id;
     const struct category *row, *column;
-    struct evd_buffer studies; /* of struct evd_synthesis_study */
-    size_t last_study;
+    struct evd_synthesis_study *studies;
+    size_t study_count, last_study;
 };
 
 struct evd_study_tally {
@@ -157,7 +158,6 @@ static struct cell *cell_of(struct evd_study_tally *tally, const struct category
     if (cell != NULL) return cell;
     cell = EVD_NEW(tally->arena, struct cell);
     *cell = (struct cell){.next = tally->cells, .id = id, .row = row, .column = column};
-    evd_buffer_init(&cell->studies, tally->arena, sizeof(struct evd_synthesis_study));
     evd_uuid_map_put(&tally->cells_by_id, id, cell);
     tally->cell_count++;
     return tally->cells = cell;
@@ -170,7 +170,7 @@ static void count_cell(struct evd_study_tally *tally, const struct evd_synthesis
     struct cell *cell = cell_of(tally, row, column);
     if (cell->last_study == tally->study_count) return;
     cell->last_study = tally->study_count;
-    evd_buffer_add(&cell->studies, study, sizeof *study);
+    *EVD_ARRAY_APPEND(tally->arena, cell->studies, cell->study_count) = *study;
     if (++tally->entries > EVD_MOST_COUNT_ENTRIES)
         tally->problem =
             evd_text_print(tally->arena, "The cells of this count add up to more than %s, which is the limit.",
@@ -346,8 +346,7 @@ static struct evd_synthesis_group group_of(const struct cell *cell, struct evd_a
         .name = cell->column == NULL
                     ? cell->row->label
                     : evd_text_print(arena, "%s × %s", cell->row->label.bytes, cell->column->label.bytes),
-        .studies = {(struct evd_synthesis_study *)cell->studies.bytes,
-                    cell->studies.size_bytes / sizeof(struct evd_synthesis_study)}};
+        .studies = {cell->studies, cell->study_count}};
 }
 
 static void finish_cells(const struct evd_study_tally *tally, struct evd_count_result *result,

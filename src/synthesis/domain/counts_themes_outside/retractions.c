@@ -2,6 +2,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
 
@@ -10,8 +11,7 @@ enum { EXPECTED_STUDIES = 64 };
 static bool rests_on(const struct evd_synthesis_result *result, evd_uuid study) {
     if (result->outside != NULL) return !result->outside->is_outdated;
     for (size_t i = 0; i < result->summary->groups.count; i++)
-        for (size_t at = 0; at < result->summary->groups.items[i].studies.count; at++)
-            if (evd_uuid_equal(result->summary->groups.items[i].studies.items[at].id, study)) return true;
+        if (EVD_LIST_FIND(result->summary->groups.items[i].studies, id, study) != NULL) return true;
     return false;
 }
 
@@ -44,18 +44,15 @@ struct evd_synthesis_retractions *evd_synthesis_retractions_of(const struct evd_
 void evd_syntheses_write_retracted(struct evd_synthesis_results results, const char *opening,
                                    struct evd_builder *builder) {
     struct evd_arena *arena = evd_builder_arena(builder);
-    struct evd_buffer distinct;
+    struct evd_synthesis_study *studies = NULL;
+    size_t count = 0;
     struct evd_uuid_map seen;
-    evd_buffer_init(&distinct, arena, sizeof(struct evd_synthesis_study));
     evd_uuid_map_init(&seen, arena, EXPECTED_STUDIES);
     for (const struct evd_synthesis_result *each = results.items; each < results.items + results.count; each++)
         for (size_t i = 0; each->retractions != NULL && i < each->retractions->studies.count; i++) {
             struct evd_synthesis_study *study = &each->retractions->studies.items[i];
-            if (evd_uuid_map_get(&seen, study->id) == NULL) evd_buffer_add(&distinct, study, sizeof *study);
-            evd_uuid_map_put(&seen, study->id, study);
+            if (evd_uuid_map_add(&seen, study->id)) *EVD_ARRAY_APPEND(arena, studies, count) = *study;
         }
-    const struct evd_synthesis_study *studies = (const struct evd_synthesis_study *)distinct.bytes;
-    const size_t count = distinct.size_bytes / sizeof *studies;
     if (count == 0) return;
     for (size_t i = 0; i < count; i++) {
         const struct evd_text piece = piece_of(opening, studies, count, i, arena);

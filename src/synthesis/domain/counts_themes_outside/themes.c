@@ -15,14 +15,12 @@ bool evd_question_has_statements(enum evd_question_kind kind) {
     return kind == EVD_QUESTION_TEXT || kind == EVD_QUESTION_UNIT;
 }
 
-static bool contains(struct evd_texts texts, size_t count, struct evd_text text) {
-    for (size_t i = 0; i < count; i++)
-        if (evd_text_equal(texts.items[i], text)) return true;
-    return false;
+static bool repeats_earlier(struct evd_texts texts, size_t at) {
+    return evd_texts_contain((struct evd_texts){texts.items, at}, texts.items[at]);
 }
 
 bool evd_statement_is_in(const struct evd_theme_statement *statement, struct evd_text theme) {
-    return contains(statement->themes, statement->themes.count, theme);
+    return evd_texts_contain(statement->themes, theme);
 }
 
 /* The definition. */
@@ -41,9 +39,9 @@ static struct evd_texts check_themes(const struct evd_theme_grouping *grouping, 
     for (size_t i = 0; i < count; i++) {
         ids.items[i] = grouping->themes.items[i].id;
         names.items[i] = evd_fold(evd_text_trim(grouping->themes.items[i].name), EVD_FOLD_CASE, errors->arena);
-        if (ids.items[i].size_bytes == 0 || contains(ids, i, ids.items[i]))
+        if (ids.items[i].size_bytes == 0 || repeats_earlier(ids, i))
             note_error(errors, "themes", i, "id", "Each theme needs an id of its own.");
-        if (names.items[i].size_bytes == 0 || contains(names, i, names.items[i]))
+        if (names.items[i].size_bytes == 0 || repeats_earlier(names, i))
             note_error(errors, "themes", i, "name", "Each theme needs a name of its own.");
     }
     return ids;
@@ -55,11 +53,10 @@ void evd_theme_grouping_check(const struct evd_theme_grouping *grouping, struct 
     evd_uuid_map_init(&seen, errors->arena, grouping->statements.count + 1);
     for (size_t i = 0; i < grouping->statements.count; i++) {
         const struct evd_theme_assignment *each = &grouping->statements.items[i];
-        if (evd_uuid_map_get(&seen, each->id) != NULL)
+        if (!evd_uuid_map_add(&seen, each->id))
             note_error(errors, "statements", i, "id", "A statement is listed twice.");
-        evd_uuid_map_put(&seen, each->id, &seen);
         for (size_t at = 0; at < each->themes.count; at++)
-            if (!contains(ids, ids.count, each->themes.items[at]) || contains(each->themes, at, each->themes.items[at]))
+            if (!evd_texts_contain(ids, each->themes.items[at]) || repeats_earlier(each->themes, at))
                 note_error(errors, "statements", i, "themeIds", "Name only themes of this synthesis, each once.");
     }
 }
@@ -69,7 +66,8 @@ void evd_theme_grouping_check(const struct evd_theme_grouping *grouping, struct 
 struct evd_statements {
     const struct evd_theme_grouping *grouping;
     struct evd_arena *arena;
-    struct evd_buffer found;   /* struct evd_theme_statement *, in the order of the studies */
+    struct evd_theme_statement **found; /* in the order of the studies */
+    size_t count;
     struct evd_uuid_map by_id; /* the same */
     size_t size_bytes;
     struct evd_theme_result result; /* without its statements */
@@ -78,23 +76,17 @@ struct evd_statements {
 struct evd_statements *evd_statements_new(const struct evd_theme_grouping *grouping, struct evd_arena *arena) {
     struct evd_statements *statements = EVD_NEW(arena, struct evd_statements);
     *statements = (struct evd_statements){.grouping = grouping, .arena = arena};
-    evd_buffer_init(&statements->found, arena, EVD_KIB);
     evd_uuid_map_init(&statements->by_id, arena, grouping->statements.count + 1);
     return statements;
 }
 
-static size_t count_of(const struct evd_statements *statements) {
-    return statements->found.size_bytes / sizeof(struct evd_theme_statement *);
-}
-
 static bool is_too_large(const struct evd_statements *statements) {
-    return count_of(statements) > EVD_LIMIT_THEMED_STATEMENTS || statements->size_bytes > EVD_MOST_STATEMENTS_BYTES;
+    return statements->count > EVD_LIMIT_THEMED_STATEMENTS || statements->size_bytes > EVD_MOST_STATEMENTS_BYTES;
 }
 
 static void add_quote(struct evd_statements *statements, struct evd_theme_statement *statement,
                       const struct evd_quote *quote) {
-    for (size_t i = 0; i < statement->quotes.count; i++)
-        if (evd_text_equal(statement->quotes.items[i].text, quote->text)) return;
+    if (EVD_LIST_FIND(statement->quotes, text, quote->text) != NULL) return;
     /* The list is copied to grow, and those copies count too. */
     statements->size_bytes += quote->text.size_bytes + statement->quotes.count * sizeof *statement->quotes.items;
     if (is_too_large(statements)) return;
@@ -120,7 +112,7 @@ static void add_answer(struct evd_statements *statements, const struct evd_label
                                                   .text = evd_text_copy(statements->arena, words)};
         statements->size_bytes += words.size_bytes;
         evd_uuid_map_put(&statements->by_id, id, statement);
-        evd_buffer_add(&statements->found, &statement, sizeof(void *));
+        *EVD_ARRAY_APPEND(statements->arena, statements->found, statements->count) = statement;
     }
     for (size_t i = 0; i < answer->quotes.count; i++)
         add_quote(statements, statement, &answer->quotes.items[i]);
@@ -138,16 +130,16 @@ void evd_statements_add(struct evd_statements *statements, const struct evd_resu
     if (question == NULL || !evd_question_has_statements(question->kind)) return;
     if (statements->result.question.size_bytes == 0)
         statements->result.question = evd_text_copy(statements->arena, question->label);
-    const size_t first = count_of(statements);
+    const size_t first = statements->count;
     for (size_t i = 0; study->gold != NULL && i < study->elements.count; i++) {
         const struct evd_element *element = &study->elements.items[i];
         for (size_t at = 0; at < element->answer_count && !is_too_large(statements); at++)
             if (element->answers[at].question == question)
                 add_answer(statements, study->labelled, element->answers[at].revision);
     }
-    const size_t count = count_of(statements) - first;
+    const size_t count = statements->count - first;
     /* The ids of a group's rows give them no order that people would know. */
-    if (count > 1) qsort((void **)statements->found.bytes + first, count, sizeof(void *), by_words);
+    if (count > 1) qsort(statements->found + first, count, sizeof(void *), by_words);
     statements->result.unfinished_count += study->gold == NULL;
     statements->result.silent_count += study->gold != NULL && count == 0;
 }
@@ -157,7 +149,6 @@ void evd_statements_add(struct evd_statements *statements, const struct evd_resu
 /* An assignment whose statement is gone tells how the answer was grouped before its correction. */
 static void assign(struct evd_statements *statements, struct evd_theme_result *result) {
     const struct evd_theme_grouping *grouping = statements->grouping;
-    struct evd_theme_statement *const *found = (struct evd_theme_statement *const *)statements->found.bytes;
     struct evd_uuid_map orphans;
     evd_uuid_map_init(&orphans, statements->arena, grouping->statements.count + 1);
     for (size_t i = 0; i < grouping->statements.count; i++) {
@@ -171,11 +162,11 @@ static void assign(struct evd_statements *statements, struct evd_theme_result *r
         statement->themes = assignment->themes;
         statement->is_example = assignment->is_example && assignment->themes.count > 0;
     }
-    result->statements.count = count_of(statements);
+    result->statements.count = statements->count;
     result->statements.items = EVD_NEW_ARRAY(statements->arena, struct evd_theme_statement, result->statements.count);
     for (size_t i = 0; i < result->statements.count; i++) {
         struct evd_theme_statement *statement = &result->statements.items[i];
-        *statement = *found[i];
+        *statement = *statements->found[i];
         if (statement->is_grouped) continue;
         statement->earlier = evd_uuid_map_get(&orphans, statement->answer);
         result->ungrouped_count++;
@@ -226,7 +217,7 @@ static void summarise(const struct evd_theme_grouping *grouping, const struct ev
 struct evd_outcome evd_statements_finish(struct evd_statements *statements, struct evd_synthesis_result *result,
                                          struct evd_arena *refusal_arena) {
     assert(result->summary != NULL);
-    if (count_of(statements) > EVD_LIMIT_THEMED_STATEMENTS)
+    if (statements->count > EVD_LIMIT_THEMED_STATEMENTS)
         return evd_size_exceeded(refusal_arena, EVD_LIMIT_THEMED_STATEMENTS, "statements in a synthesis of themes");
     if (is_too_large(statements))
         return evd_size_exceeded(refusal_arena, EVD_MOST_STATEMENTS_BYTES,

@@ -48,9 +48,7 @@ static bool repeats_total(struct evd_uuid_map *totals, const struct evd_evidence
                                                     shown->estimate, shown->lower, shown->upper,
                                                     evidence->participants)};
     const evd_uuid key = evd_uuid_derive("total", parts, EVD_COUNT_OF(parts));
-    if (evd_uuid_map_get(totals, key) != NULL) return evidence->pooling->meta.settings.has_subgroups;
-    evd_uuid_map_put(totals, key, totals);
-    return false;
+    return !evd_uuid_map_add(totals, key) && evidence->pooling->meta.settings.has_subgroups;
 }
 
 /* "Pain" for "Pain by time". */

@@ -4,6 +4,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/domain/error_codes.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 
 evd_uuid evd_grade_set_id(evd_uuid project, int64_t seq) {
@@ -33,21 +34,15 @@ bool evd_grade_set_is_whole(const struct evd_grade_set *set) {
 }
 
 const struct evd_grade_table *evd_grade_table_find(const struct evd_grade_set *set, evd_uuid id) {
-    for (size_t i = 0; i < set->tables.count; i++)
-        if (evd_uuid_equal(set->tables.items[i].id, id)) return &set->tables.items[i];
-    return NULL;
+    return EVD_LIST_FIND(set->tables, id, id);
 }
 
 const struct evd_grade_row *evd_grade_row_find(const struct evd_grade_definition *definition, struct evd_text id) {
-    for (size_t i = 0; i < definition->rows.count; i++)
-        if (evd_text_equal(definition->rows.items[i].id, id)) return &definition->rows.items[i];
-    return NULL;
+    return EVD_LIST_FIND(definition->rows, id, id);
 }
 
 const struct evd_grade_rating *evd_grade_rating_find(const struct evd_grade_table *table, struct evd_text row) {
-    for (size_t i = 0; i < table->ratings.count; i++)
-        if (evd_text_equal(table->ratings.items[i].row, row)) return &table->ratings.items[i];
-    return NULL;
+    return EVD_LIST_FIND(table->ratings, row, row);
 }
 
 bool evd_grade_compares(const struct evd_grade_definition *table, const struct evd_analysis_definition *analysis) {
@@ -201,9 +196,8 @@ void evd_grade_references_check(const struct evd_grade_definition *definition,
 }
 
 static bool is_outside_result(const struct evd_synthesis_set *set, evd_uuid id) {
-    for (size_t i = 0; i < set->syntheses.count; i++)
-        if (evd_uuid_equal(set->syntheses.items[i].id, id)) return set->syntheses.items[i].definition->outside != NULL;
-    return false;
+    const struct evd_synthesis *found = EVD_LIST_FIND(set->syntheses, id, id);
+    return found != NULL && found->definition->outside != NULL;
 }
 
 void evd_grade_outside_results_check(const struct evd_grade_definition *definition,

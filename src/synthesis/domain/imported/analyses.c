@@ -86,9 +86,8 @@ static struct evd_outcome_sorting *sort_outcomes(const struct evd_imported_proje
     for (const struct evd_study_data *study = form == NULL ? NULL : form->studies; study != NULL; study = study->next)
         for (size_t i = 0; i < study->typed_outcome_count; i++) {
             const struct evd_term term = study->typed_outcomes[i];
-            if (evd_uuid_map_get(&seen, term.key) != NULL) continue;
+            if (!evd_uuid_map_add(&seen, term.key)) continue;
             assert(sorting.outcomes.count < project->review->outcome_count);
-            evd_uuid_map_put(&seen, term.key, &seen);
             sorting.outcomes.items[sorting.outcomes.count++] =
                 (struct evd_name_assignment){.name = term.name, .sorted_as = term.name};
         }
@@ -208,9 +207,8 @@ static const struct evd_pooling *add_analysis(struct evd_imported_project *proje
 /* Proposed analyses. */
 
 static struct evd_text intervention_name(const struct evd_arm_sorting *sorting, struct evd_text id) {
-    for (size_t i = 0; i < sorting->interventions.count; i++)
-        if (evd_text_equal(sorting->interventions.items[i].id, id)) return sorting->interventions.items[i].name;
-    return EVD_TEXT("");
+    const struct evd_intervention *found = evd_intervention_find(sorting, id);
+    return found == NULL ? EVD_TEXT("") : found->name;
 }
 
 /* Those of one outcome would otherwise have one name. */
@@ -377,9 +375,7 @@ static void correlate_rows(const struct evd_imported_review *review, struct evd_
                 continue;
             const struct evd_term time =
                 evd_term_of(result->time.size_bytes > 0 ? result->time : EVD_TEXT(EVD_IMPORTED_NO_TIME), arena);
-            if (evd_uuid_map_get(&seen, time.key) != NULL) continue;
-            evd_uuid_map_put(&seen, time.key, &seen);
-            times.items[times.count++] = time.name;
+            if (evd_uuid_map_add(&seen, time.key)) times.items[times.count++] = time.name;
         }
     if (times.count > 0) definition->times = times;
     definition->experiments_apart = definition->three_level = true;

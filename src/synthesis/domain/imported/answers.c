@@ -1,6 +1,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/forms/elements.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/imported/spelling.h"
 #include "synthesis/domain/imported/mapping.h"
@@ -37,9 +38,7 @@ struct entry {
     struct evd_arena *arena;
     struct place root;
     struct evd_uuid_map values; /* by context */
-    struct evd_buffer answers, omissions;
-    struct evd_buffer untaken; /* of struct evd_untaken_outcome */
-    size_t count;
+    struct evd_imported_answers answers;
 };
 
 static void omit(struct entry *entry, const struct evd_imported_result *result, struct evd_text reason) {
@@ -50,7 +49,7 @@ static void omit(struct entry *entry, const struct evd_imported_result *result, 
     if (result != NULL && result->row > 0)
         omission.where = evd_text_print(entry->arena, EVD_TEXT_FMT " (row %lld)", EVD_TEXT_ARG(omission.where),
                                         (long long)result->row);
-    evd_buffer_add(&entry->omissions, &omission, sizeof omission);
+    *EVD_ARRAY_APPEND(entry->arena, entry->answers.omissions, entry->answers.omission_count) = omission;
 }
 
 static void omit_value(struct entry *entry, const struct evd_imported_result *result, struct evd_text name,
@@ -86,9 +85,7 @@ static bool is_asked(const struct entry *entry, const struct place *place, const
     if (value == NULL || question->parent->any_of.count == 0) return value != NULL;
     struct evd_text given = value->kind == EVD_ANSWER_TEXTS ? value->texts.items[0] : value->text;
     if (value->kind == EVD_ANSWER_BOOLEAN) given = value->boolean ? EVD_TEXT("true") : EVD_TEXT("false");
-    for (size_t i = 0; i < question->parent->any_of.count; i++)
-        if (evd_text_equal(question->parent->any_of.items[i], given)) return true;
-    return false;
+    return evd_texts_contain(question->parent->any_of, given);
 }
 
 /* False if the place has another answer already. */
@@ -104,8 +101,7 @@ static bool put(struct entry *entry, const struct place *place, const struct evd
                                       .value = copy,
                                       .notes = evd_text_cut(notes, EVD_LIMIT_TEXT_BYTES)};
     evd_uuid_map_put(&entry->values, context, copy);
-    evd_buffer_add(&entry->answers, &answer, sizeof answer);
-    entry->count++;
+    *EVD_LIST_APPEND(entry->arena, entry->answers) = answer;
     return true;
 }
 
@@ -328,17 +324,17 @@ static const struct place *enter(struct entry *entry, const struct evd_question 
 
 static void add_untaken(struct entry *entry, struct evd_text name) {
     const struct evd_question *list = entry->mapping->first[EVD_MEASURE_LISTED_OUTCOME];
-    const struct evd_untaken_outcome *known = (const void *)entry->untaken.bytes;
+    struct evd_imported_answers *answers = &entry->answers;
     struct evd_untaken_outcome outcome = {.name = evd_text_cut(evd_text_trim(name), EVD_LIMIT_RESULT_NAME_BYTES)};
     struct evd_answer_value picked;
     if (!has_text(name)) return;
     if (list != NULL && evd_imported_value_of(entry->mapping, list, name, entry->arena, &picked) &&
         evd_question_find_option(list, picked.text)->outcome != NULL)
         outcome.option = picked.text;
-    const size_t count = entry->untaken.size_bytes / sizeof outcome;
-    for (size_t i = 0; i < count; i++)
-        if (evd_text_equal(known[i].name, outcome.name)) return;
-    if (count < EVD_IMPORTED_OUTCOMES) evd_buffer_add(&entry->untaken, &outcome, sizeof outcome);
+    for (size_t i = 0; i < answers->untaken_count; i++)
+        if (evd_text_equal(answers->untaken[i].name, outcome.name)) return;
+    if (answers->untaken_count < EVD_IMPORTED_OUTCOMES)
+        *EVD_ARRAY_APPEND(entry->arena, answers->untaken, answers->untaken_count) = outcome;
 }
 
 /* A result's description may be asked in its row, or in its time point or outcome. */
@@ -428,7 +424,7 @@ static void add_judgements(struct entry *entry) {
         if (!is_seen[study->results[i].outcome]) reported[reported_count++] = study->results[i].outcome;
         is_seen[study->results[i].outcome] = true;
     }
-    for (size_t i = 0; i < study->judgement_count && entry->count <= EVD_LIMIT_PINS; i++) {
+    for (size_t i = 0; i < study->judgement_count && entry->answers.count <= EVD_LIMIT_PINS; i++) {
         const struct evd_imported_judgement *each = &study->judgements[i];
         assert(each->domain < review->bias_domain_count);
         if (review->bias_domains[each->domain].is_left_out) continue;
@@ -447,7 +443,7 @@ static void add_description(struct entry *entry) {
     const struct evd_imported_study *study = entry->study;
     fill(entry, &entry->root, &(struct subject){0});
     add_values(entry, &entry->root, study->arm_count);
-    for (size_t i = 0; mapping->arms != NULL && i < study->arm_count && entry->count <= EVD_LIMIT_PINS; i++) {
+    for (size_t i = 0; mapping->arms != NULL && i < study->arm_count && entry->answers.count <= EVD_LIMIT_PINS; i++) {
         const struct place *arm = arm_in(entry, &entry->root, mapping->arms, &study->arms[i]);
         if (arm != NULL) add_values(entry, arm, i);
     }
@@ -459,21 +455,12 @@ struct evd_imported_answers evd_imported_study_answers(const struct evd_imported
     struct entry entry = {.mapping = mapping, .study = study, .arena = arena, .root.id = seed};
     const size_t expected = 16 + study->value_count + 8 * study->result_count + 2 * study->judgement_count;
     evd_uuid_map_init(&entry.values, arena, expected < EVD_LIMIT_PINS ? expected : EVD_LIMIT_PINS);
-    evd_buffer_init(&entry.answers, arena, 16 * sizeof(struct evd_answer));
-    evd_buffer_init(&entry.omissions, arena, sizeof(struct evd_imported_omission));
-    evd_buffer_init(&entry.untaken, arena, sizeof(struct evd_untaken_outcome));
     add_description(&entry);
-    for (size_t i = 0; i < study->result_count && entry.count <= EVD_LIMIT_PINS; i++)
+    for (size_t i = 0; i < study->result_count && entry.answers.count <= EVD_LIMIT_PINS; i++)
         if (!add_result(&entry, &study->results[i]))
             add_untaken(&entry, mapping->review->outcomes[study->results[i].outcome].name);
     for (size_t i = 0; i < study->unread_outcome_count; i++)
         add_untaken(&entry, study->unread_outcomes[i]);
     add_judgements(&entry);
-    return (struct evd_imported_answers){
-        .items = evd_arena_copy(arena, entry.answers.bytes, entry.answers.size_bytes),
-        .count = entry.count,
-        .omissions = evd_arena_copy(arena, entry.omissions.bytes, entry.omissions.size_bytes),
-        .omission_count = entry.omissions.size_bytes / sizeof(struct evd_imported_omission),
-        .untaken = evd_arena_copy(arena, entry.untaken.bytes, entry.untaken.size_bytes),
-        .untaken_count = entry.untaken.size_bytes / sizeof(struct evd_untaken_outcome)};
+    return entry.answers;
 }

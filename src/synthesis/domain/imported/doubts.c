@@ -1,13 +1,12 @@
 #include "evidenced/synthesis/domain/imported/doubts.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/records/list.h"
 
 #include <assert.h>
 
 const struct evd_import_doubt *evd_import_doubt_find(const struct evd_analysis_plan *plan, struct evd_text id) {
-    for (size_t i = 0; i < plan->doubts.count; i++)
-        if (evd_text_equal(plan->doubts.items[i].id, id)) return &plan->doubts.items[i];
-    return NULL;
+    return EVD_LIST_FIND(plan->doubts, id, id);
 }
 
 void evd_import_doubts_confirm(struct evd_analysis_plan *plan, struct evd_texts ids, evd_uuid actor, int64_t now_ms,

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 
 #include <assert.h>
@@ -183,8 +184,7 @@ static void remove_repeats(const struct sharing *sharing, const struct member *e
 
 static void join(const struct sharing *sharing, const struct member *member, bool *is_seen) {
     const struct member *end = sharing->members + sharing->review->analysis_count;
-    struct evd_buffer left_out;
-    evd_buffer_init(&left_out, sharing->arena, 0);
+    struct evd_imported_analysis *analysis = member->analysis;
     memset(is_seen, 0, sharing->review->study_count * sizeof *is_seen);
     for (const struct span *span = member->spans; span != NULL; span = span->next)
         is_seen[span->study] = true;
@@ -195,12 +195,10 @@ static void join(const struct sharing *sharing, const struct member *member, boo
         if (member->outcome->better == 0) member->outcome->better = other->outcome->better;
         for (const struct span *span = other->spans; span != NULL; span = span->next) {
             if (!is_seen[span->study] && has_both_arms(sharing, member, span->study))
-                evd_buffer_add(&left_out, &span->study, sizeof span->study);
+                *EVD_ARRAY_APPEND(sharing->arena, analysis->left_out, analysis->left_out_count) = span->study;
             is_seen[span->study] = true;
         }
     }
-    member->analysis->left_out = evd_arena_copy(sharing->arena, left_out.bytes, left_out.size_bytes);
-    member->analysis->left_out_count = left_out.size_bytes / sizeof(size_t);
 }
 
 static void compact(struct evd_imported_study *study) {

@@ -3,6 +3,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/studies/quote.h"
+#include "evidenced/records/list.h"
 
 #include <assert.h>
 
@@ -69,15 +70,9 @@ static void name_columns(struct evd_result_columns *columns, struct evd_arena *a
     }
 }
 
-static bool has_column(const struct evd_result_columns *columns, struct evd_text name) {
-    for (size_t i = 0; i < columns->count; i++)
-        if (evd_text_equal(columns->items[i].name, name)) return true;
-    return false;
-}
-
 struct evd_text evd_result_figure_column(const struct evd_result_columns *columns, struct evd_arena *arena) {
     struct evd_text name = EVD_TEXT("from_figure");
-    while (has_column(columns, name))
+    while (EVD_LIST_FIND(*columns, name, name) != NULL)
         name = evd_text_print(arena, EVD_TEXT_FMT "_", EVD_TEXT_ARG(name));
     return name;
 }
@@ -162,9 +157,7 @@ static bool chooses(const struct evd_dataset_answer *answer, struct evd_text opt
     if (answer->depth < revision->path.count)
         return evd_text_equal(revision->path.items[answer->depth].element, option);
     if (revision->value.kind == EVD_ANSWER_TEXT) return evd_text_equal(revision->value.text, option);
-    for (size_t i = 0; revision->value.kind == EVD_ANSWER_TEXTS && i < revision->value.texts.count; i++)
-        if (evd_text_equal(revision->value.texts.items[i], option)) return true;
-    return false;
+    return revision->value.kind == EVD_ANSWER_TEXTS && evd_texts_contain(revision->value.texts, option);
 }
 
 static struct evd_text joined(struct evd_text list, size_t at, struct evd_text item, struct evd_buffer *storage) {

@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/versions/pairing.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/records/list.h"
 
 #include <assert.h>
 
@@ -123,9 +124,7 @@ static struct reported_names reported_names_of(const struct evd_form_data *form,
 }
 
 static bool excludes(const struct evd_analysis_definition *definition, evd_uuid report) {
-    for (size_t i = 0; definition != NULL && i < definition->exclusions.count; i++)
-        if (evd_uuid_equal(definition->exclusions.items[i].study, report)) return true;
-    return false;
+    return definition != NULL && EVD_LIST_FIND(definition->exclusions, study, report) != NULL;
 }
 
 /* A copy whose exclusions name the studies that they applied to. One that `later` has too moves with the later data. */

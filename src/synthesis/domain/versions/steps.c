@@ -130,18 +130,12 @@ static bool all_agree(const struct study_rows *a, const struct study_rows *b) {
     return true;
 }
 
-static const struct evd_analysis_study *find_study(const struct evd_analysis_result *result, evd_uuid id) {
-    for (size_t i = 0; i < result->studies.count; i++)
-        if (evd_uuid_equal(result->studies.items[i].id, id)) return &result->studies.items[i];
-    return NULL;
-}
-
 static struct evd_changed_study changed_study(const struct run *run, enum evd_change_step_kind kind,
                                               const struct evd_analysis_result *next,
                                               const struct evd_analysis_row *row) {
     const evd_uuid id = evd_form_pairing_follow(&run->pairing, row->study);
     const struct evd_study_data *study = evd_uuid_map_get(&run->pairing.after->by_study, id);
-    const struct evd_analysis_study *view = find_study(next, id);
+    const struct evd_analysis_study *view = EVD_LIST_FIND(next->studies, id, id);
     const struct evd_record_fate *fate = evd_uuid_map_get(&run->pair->fates, row->study);
     if (study == NULL) study = evd_uuid_map_get(&run->pairing.before->by_study, id);
     struct evd_changed_study changed = {.id = id,

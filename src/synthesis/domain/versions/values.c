@@ -15,23 +15,12 @@
 #include "evidenced/records/schema_define.h"
 #undef EVD_SCHEMA_FILE
 
-static struct evd_text kept(struct evd_text text, struct evd_arena *arena) {
-    return text.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_copy(arena, text);
-}
-
 static void add(struct evd_value_lists *lists, struct evd_result_value value) {
     struct evd_text *const texts[] = {&value.name, &value.estimate, &value.lower, &value.upper,
                                       &value.p,    &value.i2,       &value.tau2,  NULL};
     for (size_t i = 0; texts[i] != NULL; i++)
-        *texts[i] = kept(*texts[i], lists->arena);
-    const size_t count = lists->view.results.count++;
-    if (count == lists->result_capacity) {
-        lists->result_capacity = 2 * count + 16;
-        struct evd_result_value *items = EVD_NEW_ARRAY(lists->arena, struct evd_result_value, lists->result_capacity);
-        if (count > 0) memcpy(items, lists->view.results.items, count * sizeof *items);
-        lists->view.results.items = items;
-    }
-    lists->view.results.items[count] = value;
+        *texts[i] = evd_text_copy_if_any(lists->arena, *texts[i]);
+    *EVD_LIST_APPEND(lists->arena, lists->view.results) = value;
 }
 
 static struct evd_text id_text(evd_uuid id, struct evd_arena *arena) {
@@ -152,7 +141,7 @@ static void add_fit(const struct analysis *analysis, struct evd_result_value val
                     const struct evd_analysis_fit *fit) {
     if (fit == NULL) return;
     if (analysis->result->tests_effect) value.p = fit->p;
-    if (fit->participants.size_bytes > 0) value.participants = kept(fit->participants, analysis->lists->arena);
+    if (fit->participants.size_bytes > 0) value.participants = evd_text_copy(analysis->lists->arena, fit->participants);
     value.i2 = fit->i2;
     value.tau2 = fit->tau2;
     value.studies = fit->study_count;

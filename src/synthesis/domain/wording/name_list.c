@@ -8,8 +8,7 @@ enum { MOST_NAMES = 12 };
 void evd_name_list_add(struct evd_name_list *names, struct evd_text name, struct evd_arena *arena) {
     if (names->seen.arena == NULL) evd_uuid_map_init(&names->seen, arena, MOST_NAMES);
     const struct evd_term term = evd_term_of(name, arena);
-    if (evd_term_is_empty(term) || evd_uuid_map_get(&names->seen, term.key) != NULL) return;
-    evd_uuid_map_put(&names->seen, term.key, names);
+    if (evd_term_is_empty(term) || !evd_uuid_map_add(&names->seen, term.key)) return;
     const char *shown = evd_meta_name(name, "", arena);
     if (++names->count <= MOST_NAMES)
         names->listed = names->count == 1 ? shown : evd_text_print(arena, "%s; %s", names->listed, shown).bytes;

@@ -1,4 +1,5 @@
 /* The top of the reader's page: each finding and each other analysis, with a link to its plot. */
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/manuscript/page_notices.h"
 #include "synthesis/formats/reader/writer.h"
 
@@ -72,8 +73,7 @@ static void write_finding(const struct evd_page_writer *writer, const struct evd
 
 static bool has_finding(const struct evd_version_content *content, evd_uuid analysis) {
     for (size_t i = 0; i < content->findings.count; i++)
-        for (size_t at = 0; at < content->findings.items[i].rows.count; at++)
-            if (evd_uuid_equal(content->findings.items[i].rows.items[at].analysis, analysis)) return true;
+        if (EVD_LIST_FIND(content->findings.items[i].rows, analysis, analysis) != NULL) return true;
     return false;
 }
 

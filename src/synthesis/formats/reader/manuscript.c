@@ -1,4 +1,5 @@
 /* The manuscript in the reader's page, without what is meant for its authors. */
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/manuscript/left_out.h"
 #include "evidenced/synthesis/domain/manuscript/retractions.h"
 #include "synthesis/formats/reader/writer.h"
@@ -145,11 +146,7 @@ static void write_forest_notes(const struct evd_page_writer *writer, const struc
     const struct evd_analysis_result *result = analysis->result;
     for (size_t i = 0; i < result->studies.count; i++) {
         const struct evd_analysis_study *study = &result->studies.items[i];
-        bool has_row = false;
-        if (!evd_page_study_is_retracted(writer, study->id)) continue;
-        for (size_t at = 0; at < result->rows.count; at++)
-            has_row |= evd_uuid_equal(result->rows.items[at].study, study->id);
-        if (has_row)
+        if (evd_page_study_is_retracted(writer, study->id) && EVD_LIST_FIND(result->rows, study, study->id) != NULL)
             evd_html_text(writer->out, "<p class=\"notice alert\">This analysis includes <bdi>", study->label,
                           "</bdi>, which has a retracted report.</p>\n");
     }

@@ -86,20 +86,16 @@ static bool is_name_with_year(const struct evd_study *study, struct evd_text cit
                NULL;
 }
 
-static struct evd_text copied(struct evd_text text, struct evd_arena *arena) {
-    return text.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_copy(arena, text);
-}
-
 static struct evd_reference_fields *fields_of(const struct evd_study *study, struct evd_arena *arena) {
-    const struct evd_reference_fields fields = {.type = copied(study->reference_type, arena),
-                                                .authors = copied(study->authors, arena),
-                                                .title = copied(study->title, arena),
-                                                .journal = copied(study->journal, arena),
-                                                .volume = copied(study->volume, arena),
-                                                .issue = copied(study->issue, arena),
-                                                .pages = copied(study->pages, arena),
-                                                .publisher = copied(study->publisher, arena),
-                                                .pmid = copied(study->pmid, arena),
+    const struct evd_reference_fields fields = {.type = evd_text_copy_if_any(arena, study->reference_type),
+                                                .authors = evd_text_copy_if_any(arena, study->authors),
+                                                .title = evd_text_copy_if_any(arena, study->title),
+                                                .journal = evd_text_copy_if_any(arena, study->journal),
+                                                .volume = evd_text_copy_if_any(arena, study->volume),
+                                                .issue = evd_text_copy_if_any(arena, study->issue),
+                                                .pages = evd_text_copy_if_any(arena, study->pages),
+                                                .publisher = evd_text_copy_if_any(arena, study->publisher),
+                                                .pmid = evd_text_copy_if_any(arena, study->pmid),
                                                 .year = study->year};
     return evd_arena_copy(arena, &fields, sizeof fields);
 }

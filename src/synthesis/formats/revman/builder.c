@@ -16,9 +16,7 @@ void evd_revman_builder_init(struct evd_revman_builder *builder, struct evd_sour
                                            .arena = source->arena,
                                            .review.kind = kind,
                                            .studies = evd_revman_list(source->arena),
-                                           .characteristics = evd_revman_list(source->arena),
                                            .outcomes = evd_revman_list(source->arena),
-                                           .bias_domains = evd_revman_list(source->arena),
                                            .analyses = evd_revman_list(source->arena),
                                            .omissions = evd_revman_list(source->arena),
                                            .direction_notes = evd_revman_list(source->arena)};
@@ -35,15 +33,10 @@ struct evd_imported_review evd_revman_builder_finish(struct evd_revman_builder *
         const struct evd_revman_study *built = EVD_REVMAN_ITEMS(builder->studies, void *)[i];
         struct evd_imported_study *study = &review.studies[i];
         *study = built->study;
-        TAKE(built->references, study->references, study->reference_count);
-        TAKE(built->values, study->values, study->value_count);
         TAKE(built->arms, study->arms, study->arm_count);
         TAKE(built->results, study->results, study->result_count);
-        TAKE(built->judgements, study->judgements, study->judgement_count);
     }
-    TAKE(builder->characteristics, review.characteristics, review.characteristic_count);
     TAKE(builder->outcomes, review.outcomes, review.outcome_count);
-    TAKE(builder->bias_domains, review.bias_domains, review.bias_domain_count);
     TAKE(builder->analyses, review.analyses, review.analysis_count);
     TAKE(builder->omissions, review.omissions, review.omission_count);
     return review;
@@ -59,13 +52,6 @@ evd_uuid evd_revman_key(struct evd_revman_builder *builder, const char *kind, si
     const evd_uuid key = evd_term_of(name, builder->arena).key;
     evd_arena_rewind(builder->arena, mark);
     return exact_key(kind, owner, evd_uuid_part(&key));
-}
-
-/* True the first time. */
-static bool claim(struct evd_revman_builder *builder, evd_uuid key) {
-    if (evd_uuid_map_get(&builder->named, key) != NULL) return false;
-    evd_uuid_map_put(&builder->named, key, builder);
-    return true;
 }
 
 struct evd_text evd_revman_name(struct evd_revman_builder *builder, struct evd_text text) {
@@ -120,7 +106,7 @@ void evd_revman_omit(struct evd_revman_builder *builder, struct evd_text where, 
     const struct evd_text parts[] = {where, evd_text_cut(evd_text_from(reason), REASON_BYTES)};
     if (!evd_revman_has_room(builder, EVD_REVMAN_COUNT(builder->omissions, struct evd_imported_omission),
                              EVD_REVMAN_OMISSIONS, "things that cannot be taken") ||
-        !claim(builder, evd_uuid_derive("omission", parts, 2)))
+        !evd_uuid_map_add(&builder->named, evd_uuid_derive("omission", parts, 2)))
         return;
     const struct evd_imported_omission omission = {.where = evd_revman_name(builder, where),
                                                    .reason = evd_text_copy(builder->arena, parts[1])};
@@ -150,11 +136,8 @@ struct evd_revman_study *evd_revman_add_study(struct evd_revman_builder *builder
     if (evd_revman_name(builder, label).size_bytes == 0) label = EVD_TEXT("Unnamed study");
     *study = (struct evd_revman_study){
         .study = {.label = evd_revman_distinct(builder, "label", 0, label, EVD_TEXT("")), .status = status},
-        .references = evd_revman_list(builder->arena),
-        .values = evd_revman_list(builder->arena),
         .arms = evd_revman_list(builder->arena),
         .results = evd_revman_list(builder->arena),
-        .judgements = evd_revman_list(builder->arena),
         .index = index};
     (void)evd_year_read(strip(year), &study->study.year);
     if (evd_revman_find_study(builder, id) == NULL) evd_uuid_map_put(&builder->named, study_key(builder, id), study);
@@ -193,16 +176,18 @@ void evd_revman_add_value(struct evd_revman_builder *builder, struct evd_revman_
     struct evd_imported_characteristic characteristic = {.label = evd_revman_name(builder, label),
                                                          .kind = EVD_QUESTION_TEXT};
     if (characteristic.label.size_bytes == 0) characteristic.label = EVD_TEXT("Other");
-    const size_t count = EVD_REVMAN_COUNT(builder->characteristics, struct evd_imported_characteristic);
-    const size_t index = index_of(builder, "kinds of characteristic", characteristic.label, count);
-    if (index == count) evd_buffer_add(&builder->characteristics, &characteristic, sizeof characteristic);
-    if (!claim(builder, evd_revman_key(builder, "value", study->index, characteristic.label))) {
+    struct evd_imported_review *review = &builder->review;
+    const size_t index =
+        index_of(builder, "kinds of characteristic", characteristic.label, review->characteristic_count);
+    if (index == review->characteristic_count)
+        *EVD_ARRAY_APPEND(builder->arena, review->characteristics, review->characteristic_count) = characteristic;
+    if (!evd_uuid_map_add(&builder->named, evd_revman_key(builder, "value", study->index, characteristic.label))) {
         evd_revman_omit(builder, study->study.label, "A second value of “" EVD_TEXT_FMT "”.",
                         EVD_TEXT_ARG(characteristic.label));
         return;
     }
     const struct evd_imported_value value = {.characteristic = index, .text = long_text(builder, study, label, text)};
-    evd_buffer_add(&study->values, &value, sizeof value);
+    *EVD_ARRAY_APPEND(builder->arena, study->study.values, study->study.value_count) = value;
 }
 
 void evd_revman_set_reason(struct evd_revman_builder *builder, struct evd_revman_study *study, struct evd_text text) {
@@ -245,15 +230,16 @@ void evd_revman_add_judgement(struct evd_revman_builder *builder, struct evd_rev
     struct evd_imported_bias_domain domain = {.name = evd_revman_name(builder, given.domain)};
     if (domain.name.size_bytes == 0) domain.name = EVD_TEXT("Other bias");
     domain.is_overall = is_listed(domain.name, "Overall|Overall bias|Overall risk of bias");
-    const size_t count = EVD_REVMAN_COUNT(builder->bias_domains, struct evd_imported_bias_domain);
-    const size_t index = index_of(builder, "domains of bias", domain.name, count);
-    if (index == count) evd_buffer_add(&builder->bias_domains, &domain, sizeof domain);
+    struct evd_imported_review *review = &builder->review;
+    const size_t index = index_of(builder, "domains of bias", domain.name, review->bias_domain_count);
+    if (index == review->bias_domain_count)
+        *EVD_ARRAY_APPEND(builder->arena, review->bias_domains, review->bias_domain_count) = domain;
     if (evd_uuid_map_get(&builder->named, judgement_key(study, index, EVD_IMPORTED_NONE)) != NULL ||
-        !claim(builder, judgement_key(study, index, outcome)))
+        !evd_uuid_map_add(&builder->named, judgement_key(study, index, outcome)))
         return;
     const struct evd_imported_judgement added = {.domain = index,
                                                  .outcome = outcome,
                                                  .judgement = evd_text_from(evd_judgement_name(judgement)),
                                                  .support = long_text(builder, study, domain.name, given.support)};
-    evd_buffer_add(&study->judgements, &added, sizeof added);
+    *EVD_ARRAY_APPEND(builder->arena, study->study.judgements, study->study.judgement_count) = added;
 }

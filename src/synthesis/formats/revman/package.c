@@ -455,14 +455,11 @@ static size_t subgroup_of_row(const struct package *package, struct evd_revman_a
 
 static void read_row_judgements(struct package *package, struct evd_revman_row *row) {
     struct evd_revman_builder *builder = package->builder;
-    struct evd_buffer judgements = evd_revman_list(builder->arena);
     struct evd_revman_judgement judgement;
     for (size_t i = 0; i < package->header->count; i++)
         if (read_judgement(package, i, &judgement) &&
             evd_revman_has_room(builder, package->judgement_count++, EVD_REVMAN_ANSWERS, "judgements of results"))
-            evd_buffer_add(&judgements, &judgement, sizeof judgement);
-    row->judgements = EVD_REVMAN_ITEMS(judgements, struct evd_revman_judgement);
-    row->judgement_count = EVD_REVMAN_COUNT(judgements, struct evd_revman_judgement);
+            *EVD_ARRAY_APPEND(builder->arena, row->judgements, row->judgement_count) = judgement;
 }
 
 static void read_data_row(struct package *package) {

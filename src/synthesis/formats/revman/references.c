@@ -26,8 +26,8 @@ static void add_reference(struct evd_revman_builder *builder, const struct evd_r
             evd_revman_omit(builder, study->study.label, "A reference is left out. %s",
                             evd_error_code_sentence(row->refusal.code));
     } else if (evd_revman_has_room(builder, builder->reference_count++, EVD_IMPORTED_REFERENCES, "references")) {
-        const struct evd_study_row copy = copy_of(row->study, builder->arena);
-        evd_buffer_add(&study->references, &copy, sizeof copy);
+        *EVD_ARRAY_APPEND(builder->arena, study->study.references, study->study.reference_count) =
+            copy_of(row->study, builder->arena);
         for (size_t i = 0; i < row->warning_count; i++)
             evd_revman_omit(builder, study->study.label, "The field " EVD_TEXT_FMT " of a reference: %s",
                             EVD_TEXT_ARG(evd_table_shown(row->warnings[i].name)),

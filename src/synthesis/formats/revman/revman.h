@@ -8,6 +8,7 @@
 #define SYNTHESIS_FORMATS_REVMAN_REVMAN_H
 
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/imported/names.h"
 #include "evidenced/synthesis/domain/imported/review.h"
 #include "evidenced/synthesis/domain/wording/names.h"
@@ -28,8 +29,8 @@ struct evd_revman_pair {
 };
 
 struct evd_revman_study {
-    struct evd_imported_study study; /* without its lists, which grow here */
-    struct evd_buffer references, values, arms, results, judgements;
+    struct evd_imported_study study; /* without the lists that grow here */
+    struct evd_buffer arms, results;
     size_t index, pair_count;
 };
 
@@ -41,9 +42,9 @@ struct evd_revman_direction_note {
 struct evd_revman_builder {
     struct evd_source *source;
     struct evd_arena *arena;
-    struct evd_imported_review review; /* without its lists, which grow here */
+    struct evd_imported_review review; /* without the lists that grow here */
     struct evd_buffer studies;         /* of pointers */
-    struct evd_buffer characteristics, outcomes, bias_domains, analyses, omissions, direction_notes;
+    struct evd_buffer outcomes, analyses, omissions, direction_notes;
     struct evd_uuid_map named; /* see evd_revman_key */
     bool takes_ratios_of_means;
     size_t reference_count, row_count, answer_count, analysis_count;
@@ -57,9 +58,7 @@ struct evd_revman_builder {
 #define EVD_REVMAN_COUNT(buffer, type) ((buffer).size_bytes / sizeof(type))
 
 static inline struct evd_buffer evd_revman_list(struct evd_arena *arena) {
-    struct evd_buffer list;
-    evd_buffer_init(&list, arena, 0);
-    return list;
+    return evd_buffer_of(arena, 0);
 }
 
 void evd_revman_builder_init(struct evd_revman_builder *builder, struct evd_source *source,

@@ -286,15 +286,6 @@ static void read_study_lists(struct reader *reader) {
     }
 }
 
-static void read_studies_and_references(struct reader *reader) {
-    for (const size_t depth = reader->event.depth; next_child(reader, depth);) {
-        if (is_at(reader, "STUDIES"))
-            read_study_lists(reader);
-        else
-            omit_part(reader);
-    }
-}
-
 /* Characteristics. */
 
 /* CHAR_STARTING_DATE is "Starting date". The authors name their own rows in the table's attributes. */
@@ -560,7 +551,7 @@ void evd_revman_read_xml(struct evd_revman_builder *builder) {
         if (is_at(&reader, "COVER_SHEET"))
             read_cover_sheet(&reader);
         else if (is_at(&reader, "STUDIES_AND_REFERENCES"))
-            read_studies_and_references(&reader);
+            read_list(&reader, "STUDIES", read_study_lists);
         else if (is_at(&reader, "CHARACTERISTICS_OF_STUDIES"))
             read_characteristics(&reader);
         else if (is_at(&reader, "QUALITY_ITEMS"))

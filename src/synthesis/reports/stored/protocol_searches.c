@@ -23,8 +23,7 @@ static struct evd_protocol_search item_of(const struct evd_protocol_reading *rea
 
 static void set_source(const struct evd_protocol_reading *reading, struct evd_protocol_search *item,
                        struct evd_text name, struct evd_name type) {
-    name = evd_text_trim(name);
-    item->source = name.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_copy(reading->kept, name);
+    item->source = evd_text_copy_if_any(reading->kept, evd_text_trim(name));
     item->source_type = evd_name_of(type.value == 0 ? EVD_FROM_DATABASE : type.value);
 }
 

@@ -29,7 +29,7 @@ static evd_uuid answer_key(evd_uuid study, evd_uuid form, struct evd_text questi
 
 static void put(struct reasons *reasons, evd_uuid key, struct evd_text text) {
     struct evd_arena *arena = reasons->by_key.arena;
-    const struct evd_text copy = text.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_copy(arena, text);
+    const struct evd_text copy = evd_text_copy_if_any(arena, text);
     evd_uuid_map_put(&reasons->by_key, key, evd_arena_copy(arena, &copy, sizeof copy));
 }
 

@@ -16,7 +16,6 @@
 /* Start with only `arena` and `glossary` set. */
 struct evd_value_lists {
     struct evd_review_values view;
-    size_t result_capacity;
     const struct evd_glossary *glossary; /* of the results' time, for the ids of subgroups; may be NULL */
     struct evd_arena *arena;
 };

@@ -68,8 +68,7 @@ static bool stands_for_nothing(struct evd_sheet_reader *reader, const struct evd
 }
 
 void evd_sheet_remove_codes(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
-    for (const struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count;
-         column++) {
+    EACH_COLUMN(column, sheet) {
         struct extent others = {0};
         bool is_measured = false;
         for (size_t at = sheet->first_data_row; at < sheet->row_count && evd_holds_number(column->role); at++) {

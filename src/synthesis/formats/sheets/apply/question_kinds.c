@@ -50,8 +50,7 @@ static struct evd_imported_values *all_values(struct evd_sheet_reader *reader, s
             const uintptr_t address = (uintptr_t)values.items;
             const evd_uuid key =
                 evd_uuid_derive("values", &(struct evd_text){(const char *)&address, sizeof address}, 1);
-            if (evd_uuid_map_get(&seen, key) == NULL) *EVD_SHEET_APPEND(reader, lists, count) = values;
-            evd_uuid_map_put(&seen, key, &seen);
+            if (evd_uuid_map_add(&seen, key)) *EVD_SHEET_APPEND(reader, lists, count) = values;
         }
     *ret_count = count;
     return lists;

@@ -42,7 +42,7 @@ static struct evd_text study_text(const struct evd_sheet_reader *reader, const s
         const struct evd_text text = name_in(reader, evd_sheet_part_text(&own, &source.parts[i]));
         if (text.size_bytes == 0 || (is_named && (source.parts[i].marks & EVD_PART_FALLBACK) != 0)) continue;
         is_named |= source.parts[i].kind != EVD_PART_TEXT;
-        evd_buffer_print(&joined, "%s" EVD_TEXT_FMT, joined.size_bytes > 0 ? " " : "", EVD_TEXT_ARG(text));
+        evd_buffer_add_item(&joined, " ", text);
     }
     return is_named ? evd_buffer_text(&joined) : EVD_TEXT("");
 }

@@ -73,8 +73,7 @@ static const char *reason_of(enum evd_column_role role) {
 }
 
 void evd_sheet_list_unused(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
-    for (const struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count;
-         column++) {
+    EACH_COLUMN(column, sheet) {
         if (column->unused_count == 0) continue;
         const struct evd_text cells =
             column->unused_count == 1

@@ -143,7 +143,7 @@ static void ask_about_ratings(struct evd_sheet_reader *reader, struct evd_result
 
 /* One column among results is the overall risk, unless it names a domain. An existing form may ask for it by name. */
 static void find_lone_judgement(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
-    for (struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count; column++) {
+    EACH_COLUMN(column, sheet) {
         if (reader->file->needs_outcome_names || column->role != EVD_HOLDS_CHARACTERISTIC ||
             column->shape != EVD_SHAPE_TEXT || names_other_rating(reader, sheet, column) ||
             2 * evd_sheet_count_cells(reader, sheet, column, is_judgement) <= column->filled)

@@ -407,8 +407,7 @@ void evd_sheet_group_columns(struct evd_sheet_reader *reader, struct evd_result_
 void evd_sheet_ask_about_lone_arm(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
     static struct evd_imported_option options[] = {OPTION("yes", "There is no other arm")};
     size_t group = 0;
-    for (const struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count;
-         column++) {
+    EACH_COLUMN(column, sheet) {
         if (!evd_holds_value(column->role)) continue;
         if (column->role == EVD_HOLDS_ESTIMATE) return;
         if (column->group == 0) continue;

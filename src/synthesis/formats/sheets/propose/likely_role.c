@@ -40,8 +40,7 @@ static struct survey survey_of(const struct evd_result_sheet *sheet, const struc
 static uint64_t numbers_in(const struct evd_result_sheet *sheet) {
     const uint64_t stated = EVD_COLUMN_BIT(EVD_HOLDS_SD) | EVD_COLUMN_BIT(EVD_HOLDS_SE);
     uint64_t roles = 0;
-    for (const struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count;
-         column++) {
+    EACH_COLUMN(column, sheet) {
         if (evd_holds_number(column->role)) roles |= EVD_COLUMN_BIT(column->role);
         if (column->role != EVD_HOLDS_MEAN || column->shapes[EVD_SHAPE_WITH_SPREAD] == 0) continue;
         const uint64_t named = column->heading->numbers & stated;

@@ -19,7 +19,7 @@ struct evd_text evd_sheet_chosen_meaning(const struct evd_sheet_reader *reader, 
 }
 
 void evd_sheet_apply_choices(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
-    for (struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count; column++) {
+    EACH_COLUMN(column, sheet) {
         const struct evd_text given = evd_sheet_chosen_meaning(reader, sheet, column), id = until(given, "@");
         const struct evd_text key =
             evd_imported_name_fit(tail(given, id.size_bytes + 1), EVD_SHEET_NAME_BYTES, reader->arena);
