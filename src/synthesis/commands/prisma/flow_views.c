@@ -1,5 +1,4 @@
 /* The current or a frozen PRISMA flow in each format, the studies behind a count, and the list of frozen reports. */
-#include "commands/support.h"
 #include "evidenced/base/array.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/runtime/result_cache.h"

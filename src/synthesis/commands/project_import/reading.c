@@ -1,7 +1,6 @@
 #include "evidenced/synthesis/commands/reading.h"
 
 #include "evidenced/base/array.h"
-#include "evidenced/base/buffer.h"
 #include "evidenced/synthesis/domain/analysis/form_data.h"
 #include "evidenced/synthesis/domain/imported/questions.h"
 

@@ -1,5 +1,4 @@
 /* Each reference becomes a study record. None is matched with another: two trials may be reported in one paper. */
-#include "evidenced/domain/references/study_identity.h"
 #include "evidenced/workflow/study_rows.h"
 #include "synthesis/commands/project_import/passes.h"
 

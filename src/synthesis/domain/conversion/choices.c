@@ -5,7 +5,6 @@
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/error_codes.h"
 #include "evidenced/records/list.h"
-#include "evidenced/synthesis/domain/analysis/plan.h"
 
 #include <math.h>
 

@@ -1,6 +1,5 @@
 #include "evidenced/synthesis/domain/counts_themes_outside/themes.h"
 
-#include "evidenced/base/buffer.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/fold.h"
 #include "evidenced/domain/forms/answer.h"

@@ -1,5 +1,4 @@
 #include "evidenced/base/array.h"
-#include "evidenced/base/buffer.h"
 #include "evidenced/domain/forms/elements.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"

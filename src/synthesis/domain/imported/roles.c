@@ -1,6 +1,5 @@
 /* The roles that an import proposes for a file's analyses. A person can change each of them. */
 #include "evidenced/base/array.h"
-#include "evidenced/records/keys.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/imported/parts.h"
 

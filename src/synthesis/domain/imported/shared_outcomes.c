@@ -1,7 +1,6 @@
 #include "evidenced/synthesis/domain/imported/shared_outcomes.h"
 
 #include "evidenced/base/array.h"
-#include "evidenced/base/buffer.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 

@@ -5,8 +5,6 @@
 #include "evidenced/domain/forms/result_name.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 
-#include <assert.h>
-
 #define RESULTS (EVD_ARM_RESULTS | EVD_STUDY_RESULTS | EVD_MEASURES(SD) | EVD_MEASURES(SE))
 
 enum { MOST_LABEL_BYTES = 60 };

@@ -1,6 +1,5 @@
 #include "evidenced/synthesis/domain/versions/pairing.h"
 
-#include "evidenced/base/buffer.h"
 #include "evidenced/records/list.h"
 
 #include <assert.h>

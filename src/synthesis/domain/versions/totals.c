@@ -1,7 +1,6 @@
 #include "evidenced/synthesis/domain/versions/totals.h"
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/base/uuid_map.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/synthesis/domain/wording/numbers.h"
 

@@ -5,7 +5,6 @@
 #include "evidenced/synthesis/formats/figures/meta_plots.h"
 #include "synthesis/formats/figures/plot.h"
 #include "synthesis/formats/figures/strip.h"
-#include "synthesis/formats/figures/svg_text.h"
 
 #include <assert.h>
 #include <math.h>

@@ -4,8 +4,6 @@
 #include "formats/references/authors.h"
 #include "synthesis/formats/revman/revman.h"
 
-#include <math.h>
-
 enum { USER_DEFINED = 3, TAG_BYTES = 4 * 1024 };
 
 struct reader {

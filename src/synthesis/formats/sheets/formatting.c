@@ -2,8 +2,6 @@
  */
 #include "synthesis/formats/sheets/sheets.h"
 
-#include "evidenced/base/array.h"
-
 typedef bool row_test(const struct evd_sheet_row *row);
 
 static bool is_hidden(const struct evd_sheet_row *row) {

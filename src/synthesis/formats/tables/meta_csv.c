@@ -1,7 +1,6 @@
 /* Only rows have yi and vi. Where they may share participants, in_total marks those that can be pooled. */
 #include "evidenced/synthesis/formats/tables/meta_csv.h"
 #include "evidenced/formats/csv_write.h"
-#include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/conversion/choices.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
 

@@ -1,6 +1,5 @@
 #include "synthesis/reports/analyses/grade.h"
 
-#include "evidenced/records/json.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/domain/identity/findings.h"
 #include "evidenced/synthesis/domain/manuscript/grade/summary.h"

@@ -1,5 +1,4 @@
 /* The checks before publishing. They are an export, so that they see the project exactly as its files do. */
-#include "evidenced/records/json.h"
 #include "synthesis/reports/manuscript/manuscript.h"
 #include "synthesis/reports/reader/export_read.h"
 

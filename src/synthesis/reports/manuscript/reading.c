@@ -16,7 +16,6 @@
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 #include "evidenced/synthesis/domain/manuscript/results/not_pooled.h"
 #include "evidenced/synthesis/domain/manuscript/retractions.h"
-#include "evidenced/synthesis/domain/versions/changes.h"
 #include "evidenced/synthesis/domain/versions/size.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 #include "evidenced/synthesis/formats/figures/figure_pages.h"

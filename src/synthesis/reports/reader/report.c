@@ -46,7 +46,6 @@
  *   - The summaries of all studies fit in memory, even if their answers do not.
  *   - Damaged gold fails the report with StoreCorrupt. It is never skipped, because that would change a total silently.
  */
-#include "evidenced/domain/studies/link.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/reports/stored/protocol.h"

@@ -1,7 +1,6 @@
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 
 #include "evidenced/domain/studies/study.h"
-#include "evidenced/records/keys.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/glossary.h"

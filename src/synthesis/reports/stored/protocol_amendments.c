@@ -3,7 +3,6 @@
  * to date them, and last the two ends of each period in which a subject was edited more than once.
  */
 #include "evidenced/base/array.h"
-#include "evidenced/base/buffer.h"
 #include "evidenced/domain/protocol/protocol.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"

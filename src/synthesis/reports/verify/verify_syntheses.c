@@ -1,6 +1,5 @@
 /* The newest set of syntheses is the one that its head names, and the commands would accept it.
  * The head counts the stored figures. */
-#include "evidenced/runtime/walk.h"
 #include "evidenced/synthesis/reports/counts_themes_outside/check.h"
 #include "evidenced/synthesis/reports/stored/synthesis_set.h"
 #include "evidenced/synthesis/reports/verify/parts.h"

@@ -6,7 +6,6 @@
 #include "evidenced/synthesis/domain/versions/impact.h"
 #include "evidenced/synthesis/reports/stored/version_view.h"
 #include "evidenced/synthesis/reports/versions/version.h"
-#include "evidenced/workflow/merge.h"
 #include "synthesis/reports/versions/parts.h"
 
 enum { MOST_VERSIONS = 50 };

@@ -3,7 +3,6 @@
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/studies/study.h"
-#include "evidenced/records/list.h"
 #include "evidenced/workflow/batch.h"
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 

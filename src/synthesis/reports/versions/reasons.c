@@ -5,7 +5,6 @@
 #include "evidenced/base/array.h"
 #include "evidenced/domain/forms/answer.h"
 #include "evidenced/domain/reconciliation/task.h"
-#include "evidenced/records/list.h"
 #include "evidenced/workflow/batch.h"
 #include "synthesis/reports/versions/parts.h"
 

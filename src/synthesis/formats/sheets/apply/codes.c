@@ -1,8 +1,6 @@
 /* Finds numbers such as -99 and 9999 that may stand for a missing value, and asks. */
 #include "synthesis/formats/sheets/apply/apply.h"
 
-#include "evidenced/base/array.h"
-
 #include <math.h>
 
 enum { LONGEST_CODE_DIGITS = 9, OUT_OF_LINE = 3 };

@@ -1,5 +1,4 @@
 /* Groups the arms that each study names in its own words, so that the studies make one comparison. */
-#include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/results/arm_name.h"
 #include "evidenced/synthesis/domain/results/control_name.h"
 #include "synthesis/formats/sheets/apply/apply.h"

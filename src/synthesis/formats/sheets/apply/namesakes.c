@@ -1,7 +1,6 @@
 /* Tells apart the papers that have one label, such as two of one first author in one year. */
 #include "synthesis/formats/sheets/apply/apply.h"
 
-#include "evidenced/base/array.h"
 #include "evidenced/domain/fold.h"
 
 enum { LETTERS = 26, COMPARED_BYTES = 1000, FIRST_NON_ASCII = 0x80 };

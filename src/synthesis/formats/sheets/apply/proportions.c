@@ -1,8 +1,6 @@
 /* A proportion and its sample's size give the number of events. */
 #include "synthesis/formats/sheets/apply/apply.h"
 
-#include "evidenced/base/array.h"
-
 #include <math.h>
 
 enum { PERCENT = 100 };

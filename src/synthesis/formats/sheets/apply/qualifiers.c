@@ -1,5 +1,4 @@
 /* The columns that say what a row's numbers mean: its scale, direction, spread, time, baseline or exclusion. */
-#include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/results/control_name.h"
 #include "synthesis/formats/sheets/apply/apply.h"

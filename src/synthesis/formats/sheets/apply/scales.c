@@ -1,7 +1,6 @@
 /* An outcome's measure: asks about the scale and the baselines of its means, and offers the measures of its counts. */
 #include "synthesis/formats/sheets/apply/apply.h"
 
-#include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 
 #include <math.h>

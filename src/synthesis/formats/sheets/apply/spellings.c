@@ -1,7 +1,6 @@
 /* Names that differ in raised text, or by a slip of typing such as "Pain" and "Pain.", would be pooled apart. */
 #include "synthesis/formats/sheets/apply/spellings.h"
 
-#include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/imported/spelling.h"
 
 struct evd_text evd_sheet_first_spelling(struct evd_sheet_reader *reader, const char *what, struct evd_text name) {

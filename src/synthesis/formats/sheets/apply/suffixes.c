@@ -1,8 +1,6 @@
 /* Rows such as "Lund 2020 left knee" and "Lund 2020 right knee" would count as two studies, and may be one. */
 #include "synthesis/formats/sheets/apply/apply.h"
 
-#include "evidenced/base/array.h"
-
 #include <assert.h>
 
 enum { YEAR_DIGITS = 4 };

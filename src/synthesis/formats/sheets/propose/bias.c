@@ -1,8 +1,6 @@
 /* Finds the columns that hold a risk of bias. Low and High may also rate a study's quality or its applicability. */
 #include "synthesis/formats/sheets/propose/propose.h"
 
-#include "evidenced/base/array.h"
-
 enum { NAMED_COLUMNS = 6 };
 
 static bool is_judgement(const struct evd_sheet_reader *reader, struct evd_text text) {

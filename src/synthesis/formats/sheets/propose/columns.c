@@ -1,8 +1,6 @@
 /* Gives each column a role, from its heading and from what its cells look like. */
 #include "synthesis/formats/sheets/propose/propose.h"
 
-#include "evidenced/base/array.h"
-
 enum { LONGEST_ARM_BYTES = 80 };
 
 size_t evd_sheet_count_cells(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,

@@ -11,7 +11,6 @@
  * column, as Code's do with Test's. A list at the top without that evidence may be descriptions that nobody has
  * finished, so it stays. Either way a person is asked. No heading is read.
  */
-#include "evidenced/base/array.h"
 #include "evidenced/base/ascii.h"
 #include "synthesis/formats/sheets/propose/propose.h"
 

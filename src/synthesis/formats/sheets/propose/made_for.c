@@ -2,7 +2,6 @@
  * A recipe has letters and numbers, which mean other cells once somebody inserts a column or a row. So it remembers the
  * headings and the skipped studies that it was made for. They decide no result, but a person is asked if they change.
  */
-#include "evidenced/base/array.h"
 #include "synthesis/formats/sheets/propose/propose.h"
 
 enum { KEPT_BYTES = 100, MOST_ROWS = 400 };

@@ -4,7 +4,6 @@
  * Headings and roles are found without the marks. After that, a unit gets back what may be a power. Other raised text
  * is in doubt: `Lund 2020ᵃ` may refer to a note, or be another paper than `Lund 2020ᵇ`.
  */
-#include "evidenced/base/array.h"
 #include "formats/input/superscript.h"
 #include "synthesis/formats/sheets/propose/propose.h"
 

@@ -2,8 +2,6 @@
  * `mean@control`. */
 #include "synthesis/formats/sheets/propose/propose.h"
 
-#include "evidenced/base/array.h"
-
 static struct evd_text column_id(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                                  const struct evd_sheet_column *column) {
     return evd_text_print(reader->arena, "column:" EVD_TEXT_FMT "%s%zu", EVD_TEXT_ARG(sheet->name),

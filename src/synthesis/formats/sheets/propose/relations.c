@@ -1,8 +1,6 @@
 /* Roles that no heading names: a mean before its SD, the limits around an estimate, and Fisher's z. */
 #include "synthesis/formats/sheets/propose/propose.h"
 
-#include "evidenced/base/array.h"
-
 #include <math.h>
 
 enum { SAMPLED_ROWS = 200, FEWEST_ROWS = 2, FARTHEST_LIMIT = 6 };
