@@ -99,10 +99,12 @@ struct extract standing_input(const struct standing *model, const struct trial *
     const struct reviewer *reviewer = &trial->reviewers[who];
     if (!standing_is_candidate(model, reviewer)) return (struct extract){0};
     unsigned version = first_owed_version(model, trial) - 1;
-    if (trial->state != NO_FINAL && reviewer->compared.version > version) return reviewer->compared;
+    if (trial->state != NO_FINAL && reviewer->compared.version > version && !reviewer->is_compared_withdrawn &&
+        standing_treatment(model, reviewer->compared.version) == KEEP)
+        return reviewer->compared;
     while (version > 0 && !reviewer->by_version[version].exists)
         version--;
-    return reviewer->by_version[version];
+    return standing_treatment(model, version) == KEEP ? reviewer->by_version[version] : (struct extract){0};
 }
 
 static bool is_excused(const struct standing *model, const struct trial *trial, unsigned who) {
@@ -182,6 +184,7 @@ void standing_note_withdrawal(struct trial *trial, unsigned who) {
     struct reviewer *reviewer = &trial->reviewers[who];
     reviewer->state = WITHDRAWN;
     reviewer->last = (struct extract){0};
+    memset(reviewer->by_version, 0, sizeof reviewer->by_version);
     reviewer->is_compared_withdrawn = true;
     if (trial->requested == who) trial->requested = NOBODY;
 }
