@@ -41748,6 +41748,15 @@ components:
           maxLength: 4
           x-max-bytes: 4
           description: The question's `itemCode`.
+        guide:
+          $ref: "#/components/schemas/ReadingGuide"
+          description: "Our tips and terms. Forms do not copy them: they apply to a question with this id, or one such as
+            `rob.missing_2`, that has no `guide`."
+        guideOf:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The id of another shipped item whose `guide` it shares.
     CatalogueTool:
       type: object
       description: An appraisal tool that the service ships. It has the tool's structure, with our own short labels and no cut-offs.
@@ -57892,6 +57901,10 @@ components:
           x-max-bytes: 4
           description: An item's short name in figures and sheets, such as `D1b`. Unless all items of the tool have different
             ones, they are numbered by position. Needs level 8.
+        guide:
+          $ref: "#/components/schemas/ReadingGuide"
+          description: The team's own tips and terms for an item. They replace those of the shipped item, also if they are empty.
+            Needs level 9.
     QuestionChange:
       type: object
       description: One question that differs.
@@ -58051,6 +58064,10 @@ components:
           x-max-bytes: 4
           description: An item's short name in figures and sheets, such as `D1b`. Unless all items of the tool have different
             ones, they are numbered by position. Needs level 8.
+        guide:
+          $ref: "#/components/schemas/ReadingGuideInputOrNull"
+          description: The team's own tips and terms for an item. They replace those of the shipped item, also if they are empty.
+            Needs level 9.
       additionalProperties: false
     QuestionKind:
       type: string
@@ -58603,6 +58620,53 @@ components:
         - refused
         - invalid
         - null
+    ReadingGuide:
+      type: object
+      description: Help with reading a paper for one appraisal item. Changing it asks nobody for an answer.
+      properties:
+        tips:
+          type: array
+          maxItems: 5
+          items:
+            type: string
+            maxLength: 600
+            x-max-bytes: 600
+          description: Short advice on where and how to read.
+        terms:
+          type: array
+          maxItems: 50
+          items:
+            type: string
+            maxLength: 200
+            x-max-bytes: 200
+          description: Words and phrases by which the console finds passages in the PDF. `*` stands for any letters within a word.
+    ReadingGuideInputOrNull:
+      type:
+        - object
+        - "null"
+      description: Help with reading a paper for one appraisal item. Changing it asks nobody for an answer.
+      properties:
+        tips:
+          type:
+            - array
+            - "null"
+          maxItems: 5
+          items:
+            type: string
+            maxLength: 600
+            x-max-bytes: 600
+          description: Short advice on where and how to read.
+        terms:
+          type:
+            - array
+            - "null"
+          maxItems: 50
+          items:
+            type: string
+            maxLength: 200
+            x-max-bytes: 200
+          description: Words and phrases by which the console finds passages in the PDF. `*` stands for any letters within a word.
+      additionalProperties: false
     ReadingInput:
       type: object
       description: An answer or a failure.

@@ -7,10 +7,11 @@ import { Daemon } from './support/daemon.js';
 import { deaths, stateKind, summaryOf } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { choice, QUESTIONS, reviewOf } from './support/outcome-form.js';
-import { republish } from './support/publishing.js';
+import { republish, summary } from './support/publishing.js';
 import { cells, exported, type Tree } from './support/results.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
+import { KEEP, Standing } from './support/standing.js';
 
 let daemon: Daemon;
 before(async () => {
@@ -77,6 +78,32 @@ test('a trial and a cohort, each judged on its own domains, are both in the tabl
   );
   assert.deepEqual(cells(await exported(review, 'left-out.csv'), 'reason'), []);
   assert.deepEqual(await risksOf(review, await confirm(review)), ['Low', 'High']);
+});
+
+test('a team’s own tips are bounded, and publishing them leaves all answers as they stand', async () => {
+  const more = (guide?: object) => ({ more: [domain('blinding', { guide })] });
+  const standing = await Standing.of(daemon, { form: more(), more: { blinding: 'Low' } });
+  const { review } = standing;
+  const state = async () => [
+    await standing.total(),
+    (await summary(review)).qualifying,
+    (await body(review.admin.get(`${standing.task()}/gold`))).state,
+    (await standing.get('checks')).findings.map(({ kind }: { kind: string }) => kind),
+  ];
+  const earlier = await state();
+  assert.deepEqual(earlier.slice(0, 3), ['0.80', 2, 'current']);
+  const guide = { tips: ['Read the flow chart.'], terms: ['blind*'] };
+  await standing.publish(more(guide), KEEP);
+  assert.deepEqual(await state(), earlier);
+  await standing.publish(more({ tips: [], terms: [] }), KEEP);
+  const { version, draft } = await standing.get(`forms/${review.form}`);
+  assert.ok(draft.at(-1).guide, 'an empty guide is not the absence of one');
+  const questions = more({ tips: Array(6).fill('Read.') }).more;
+  const refused = await review.admin.post(`${review.path}/forms/${review.form}/draft`, {
+    baseVersion: version,
+    questions,
+  });
+  assert.deepEqual([refused.status, refused.json.pointer], [400, '/questions/0/guide/tips']);
 });
 
 test('Yes and No are judgements once their ratings say what they count as', async () => {

@@ -40,6 +40,7 @@ enum {
     EVD_LEVEL_NUMBERED_EFFECTS = 9, /* level 8 takes an arm's several effects at one time for repeats */
     EVD_LEVEL_FINDING_KEYS = 9,     /* level 8 finds a dismissal only by the digest of the finding's sentence */
     EVD_LEVEL_LATE_SWEEP = 9,       /* level 8 would end a publication without the future-dated studies it skipped */
+    EVD_LEVEL_READING_GUIDES = 9,   /* level 8 refuses a form with an item's tips and terms, or drops them */
     EVD_LEVEL_AI_USE = 9,           /* level 8 drops the declaration on AI when it saves the protocol */
     EVD_LEVEL_READINGS = 9,         /* a model's runs and readings are in collections that level 8 does not know */
 

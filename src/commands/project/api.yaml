@@ -184,7 +184,7 @@ types:
       work: The tool's citation in parts, which the manuscript's list of references uses.
   catalogue_item:
     description: An item of an appraisal tool, which becomes a choice question.
-    members: {id: The question's id., label: Its label., options: Its own options., overall: It is the overall judgement., itemCode: The question's `itemCode`.}
+    members: {id: The question's id., label: Its label., options: Its own options., overall: It is the overall judgement., itemCode: The question's `itemCode`., guide: "Our tips and terms. Forms do not copy them: they apply to a question with this id, or one such as `rob.missing_2`, that has no `guide`.", guideOf: The id of another shipped item whose `guide` it shares.}
   project_view:
     description: A project.
     members: {origin: Only of a project that was imported from a file., roles: The caller's roles., blinding: "`strict`, or absent while blinding follows roles.", archived: True while the project is read-only., memberId: "The caller's id in this project, if it is not the account's."}

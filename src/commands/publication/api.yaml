@@ -201,7 +201,7 @@ types:
       One question. Its kind decides what an answer is: text, choice and date are strings, integer a number, decimal a
       string of digits, boolean true or false, multichoice a list of option ids, or true for each chosen option when it is
       split; unit an instance's name, reference a list of instances' ids, series a list of points.
-    members: {toolId: "The appraisal tool that it belongs to, as an item, as the overall judgement or as their reasons.", itemCode: "An item's short name in figures and sheets, such as `D1b`. Unless all items of the tool have different ones, they are numbered by position. Needs level 8.", tool: "The description of that tool. Exactly one question of each `toolId` has it.", target: "For a reference, the target unit question.", shared: "Share the answer with another form's question of the same id, kind and option ids even if the labels differ. Read at the question's first publication only."}
+    members: {toolId: "The appraisal tool that it belongs to, as an item, as the overall judgement or as their reasons.", itemCode: "An item's short name in figures and sheets, such as `D1b`. Unless all items of the tool have different ones, they are numbered by position. Needs level 8.", guide: "The team's own tips and terms for an item. They replace those of the shipped item, also if they are empty. Needs level 9.", tool: "The description of that tool. Exactly one question of each `toolId` has it.", target: "For a reference, the target unit question.", shared: "Share the answer with another form's question of the same id, kind and option ids even if the labels differ. Read at the question's first publication only."}
   question_option:
     description: The selectable options.
     members:
@@ -222,6 +222,11 @@ types:
       edition: "Its edition, as the methods print it after its name, such as \"2016 edition\". Needs level 8."
       cutOffs: "Turn the total of the points into an overall rating. They descend, and the last is at 0. The tool then has no overall question."
       cutOffsInPercent: "The cut-offs are percentages of the points that the study could get, without the items that do not apply."
+  reading_guide:
+    description: "Help with reading a paper for one appraisal item. Changing it asks nobody for an answer."
+    members:
+      tips: "Short advice on where and how to read."
+      terms: "Words and phrases by which the console finds passages in the PDF. `*` stands for any letters within a word."
   appraisal_cut_off:
     description: "The overall rating of the totals from `atLeast` up to the cut-off before it."
     members:

@@ -55,6 +55,7 @@ bool evd_question_takes_fractional_size(const struct evd_question *question) {
 static int question_level(const struct evd_question *question) {
     if (question->measures.value == EVD_MEASURE_EFFECT || question->measures.value == EVD_MEASURE_EXPERIMENT)
         return EVD_LEVEL_NUMBERED_EFFECTS;
+    if (question->guide != NULL) return EVD_LEVEL_READING_GUIDES;
     if (evd_question_takes_fractional_size(question)) return EVD_LEVEL_FRACTIONAL_SIZES;
     if (states_edition(question)) return EVD_LEVEL_EDITIONS;
     if (describes_tool(question)) return EVD_LEVEL_APPRAISAL;

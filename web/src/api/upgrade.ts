@@ -6,6 +6,8 @@ export const RELEASE_LEVEL = 9;
 export const SUCCESSORS_LEVEL = 9;
 /** From this level on, a stage can offer second votes first. */
 export const SECOND_VOTES_LEVEL = 9;
+/** From this level on, a form can store a team's own reading tips. */
+export const READING_GUIDES_LEVEL = 9;
 /** A review's statistical methods, and the other settings that release 0.7.0 would lose, need this level. */
 export const METHODS_LEVEL = 8;
 /** Outcomes' events, roles and the other settings that release 0.6.0 would lose need this level. */

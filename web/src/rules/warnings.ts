@@ -2,7 +2,7 @@
 import type { Place } from '@evidenced/client';
 import { groupBy, keyOf, type Answer, type Path, type Question } from './tree';
 import { measureWithId } from './analysis';
-import { biasWarning } from './bias-warning';
+import { biasWarning } from './overall-bias';
 import { impossibility, type Measure } from './impossible';
 
 /** A sentence for the reviewer, about the answer at `place`. */

@@ -1,7 +1,7 @@
 import type { TermMatch } from '../rules/terms';
 
-/** One of the project's terms, a hit of a search, or a heading within an abstract. */
-export type Mark = Omit<TermMatch, 'kind'> & { kind: TermMatch['kind'] | 'hit' | 'heading' };
+/** One of the project's terms, a hit of a search, a heading within an abstract, or a term of an appraisal item. */
+export type Mark = Omit<TermMatch, 'kind'> & { kind: TermMatch['kind'] | 'hit' | 'heading' | 'sought' };
 export type Matcher = (text: string) => Mark[];
 
 /** The text with its terms marked. The two kinds differ in sign as well as in colour. */

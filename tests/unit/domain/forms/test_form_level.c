@@ -21,6 +21,13 @@ START_TEST(an_edition_and_a_code_wait_for_their_level_and_the_tool_works_without
 }
 END_TEST
 
+START_TEST(a_teams_own_tips_wait_for_their_level_even_if_they_are_empty) {
+    begin();
+    ck_assert_int_eq(evd_questions_level(form_of(ITEM("'guide':{}"))->questions.items, 1), EVD_LEVEL_READING_GUIDES);
+    end();
+}
+END_TEST
+
 START_TEST(participants_as_a_decimal_wait_for_their_level) {
     begin();
     const struct evd_form_version *form = form_of("[{'id':'a','kind':'integer','measures':'participants'},"
@@ -43,5 +50,6 @@ START_TEST(an_option_that_only_its_rating_explains_goes_with_the_tool) {
 END_TEST
 
 EVD_TEST_MAIN("form level", participants_as_a_decimal_wait_for_their_level,
+              a_teams_own_tips_wait_for_their_level_even_if_they_are_empty,
               an_option_that_only_its_rating_explains_goes_with_the_tool,
               an_edition_and_a_code_wait_for_their_level_and_the_tool_works_without_them)

@@ -1,6 +1,8 @@
 // One answer: its control, note and quotes.
+import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { withDoubts } from '../../rules/doubts';
+import { proposedOverall } from '../../rules/overall-bias';
 import { keyOf, type Value } from '../../rules/tree';
 import { QuoteField } from '../quotes/quote-field';
 import { setReadingFigure } from '../viewer/open-pdf';
@@ -10,17 +12,25 @@ import { useBox } from './fill/use-box';
 import { Input } from './inputs';
 import { Series } from './series';
 import { focusIn } from './table/focus';
-import { useTopic } from './use-form';
+import { JUDGEMENTS_TOPIC, useTopic } from './use-form';
 
-type Props = NodeProps & { invalid: boolean; compact?: boolean; placeholder?: string };
+type Props = NodeProps & {
+  invalid: boolean;
+  compact?: boolean;
+  placeholder?: string;
+  /** Shown below the control. */
+  children?: ComponentChildren;
+};
 
-export function AnswerField({ node, editor: { form }, invalid, compact, placeholder }: Props) {
+export function AnswerField({ node, editor: { form }, invalid, compact, placeholder, children }: Props) {
   const { question, path, answer } = node;
   const place = { question: question.id, path };
   const [noteOpen, setNoteOpen] = useState(false);
   const noteBox = useRef<HTMLTextAreaElement>(null);
   useLayoutEffect(() => (noteOpen ? noteBox.current?.focus() : undefined), [noteOpen]);
-  useTopic(form, question.target);
+  const isOverall = question.measures === 'biasOverall';
+  useTopic(form, isOverall ? JUDGEMENTS_TOPIC : question.target);
+  const proposed = isOverall && !answer && !compact ? proposedOverall(form.tree, question, path) : undefined;
   // Retyping a value withdraws the answer for a moment, which must not cost its note and quotes.
   const last = useRef(answer);
   if (answer) last.current = answer;
@@ -48,6 +58,7 @@ export function AnswerField({ node, editor: { form }, invalid, compact, placehol
           question={question}
           options={form.tree.options(question)}
           value={answer?.value}
+          proposed={proposed}
           invalid={invalid}
           compact={compact}
           placeholder={placeholder}
@@ -55,6 +66,8 @@ export function AnswerField({ node, editor: { form }, invalid, compact, placehol
           onChange={change}
         />
       )}
+      {proposed && <small class="proposal">The worst domain suggests “{proposed.label}”. Click it if you agree.</small>}
+      {children}
       {isSeries && (
         <button type="button" class="quiet read-series" onClick={() => setReadingFigure(true)}>
           Read from a figure

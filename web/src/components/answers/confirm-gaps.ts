@@ -1,6 +1,7 @@
 // The questions before a form is handed in with gaps that the daemon accepts.
 import type { Place } from '@evidenced/client';
 import { count } from '../../rules/format';
+import { mildOveralls } from '../../rules/overall-bias';
 import { quotedLabels, type FormTree } from '../../rules/tree';
 import { askToConfirm } from '../../ui/dialog';
 import { warningsOf, type Gap } from './gaps';
@@ -39,11 +40,21 @@ function aboutDoubts(tree: FormTree, gaps: Gap[], verb: Verb): Confirmation[] {
   ];
 }
 
+function aboutOveralls(tree: FormTree, verb: Verb): Confirmation[] {
+  const details = mildOveralls(tree).map(({ answer, warning }) => `${tree.fullLabel(answer)}: ${warning}`);
+  const question = `An overall risk of bias is lower than that of one of its domains. ${verb} with it?`;
+  return details.length > 0 ? [{ question, details: details.slice(0, MAX_LISTED) }] : [];
+}
+
 /** Resolves to whether to go on. `isPartial`: the reviewer is not asked for the whole form, so it may lack arms and results. */
 export async function confirmGaps(tree: FormTree, verb: Verb, isPartial = false): Promise<boolean> {
   const gaps = warningsOf(tree).filter(({ kind }) => !isPartial || (kind !== 'noArms' && kind !== 'noResults'));
   // The reviewers have confirmed what they omitted, so Finalise does not ask again at each correction.
-  const confirmations = [...(verb === 'Complete' ? aboutOmissions(gaps) : []), ...aboutDoubts(tree, gaps, verb)];
+  const confirmations = [
+    ...(verb === 'Complete' ? aboutOmissions(gaps) : []),
+    ...aboutDoubts(tree, gaps, verb),
+    ...aboutOveralls(tree, verb),
+  ];
   for (const { question, details } of confirmations)
     if (!(await askToConfirm(question, `${verb} anyway`, details))) return false;
   return true;

@@ -12,6 +12,8 @@ type Props = {
   question: Question;
   options: Option[];
   value?: Value;
+  /** An overall judgement that counts only once it is chosen. */
+  proposed?: Option;
   invalid: boolean;
   /** In or above a table. */
   compact?: boolean;

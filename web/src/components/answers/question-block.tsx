@@ -1,4 +1,5 @@
 // One question at one path: its label, hints and errors, and its answer or its repeated questions.
+import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import { AnswerField } from './answer-field';
 import type { NodeProps } from './editor';
@@ -26,9 +27,11 @@ type Props = NodeProps & {
   /** The reason for the judgement above it. */
   isReason?: boolean;
   hidesHeading?: boolean;
+  /** Shown below the answer's control. */
+  children?: ComponentChildren;
 };
 
-export function QuestionBlock({ node, editor, compact, isReason, hidesHeading }: Props) {
+export function QuestionBlock({ node, editor, compact, isReason, hidesHeading, children }: Props) {
   const id = useId();
   const { question, answer } = node;
   const { form, readOnly } = editor;
@@ -83,7 +86,9 @@ export function QuestionBlock({ node, editor, compact, isReason, hidesHeading }:
             invalid={invalid}
             compact={compact}
             placeholder={isReason ? 'Reason for your judgement' : undefined}
-          />
+          >
+            {children}
+          </AnswerField>
         )}
       </div>
     </>

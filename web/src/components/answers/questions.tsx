@@ -54,6 +54,7 @@ function Chunks({ editor }: { editor: Editor }) {
   // By the position in the definition, so that a question stays in its chunk when others appear.
   const positions = new Map([...questions.keys()].map((id, position) => [id, position]));
   const chunks = [...groupBy(roots, ({ question }) => String(Math.floor(positions.get(question.id)! / CHUNK_SIZE)))];
+  const firstDomain = roots.find(({ question }) => judgesBias(question));
   return (
     <div class={chunks.length > 1 ? 'long-form' : undefined}>
       {chunks.map(([key, nodes]) => (
@@ -61,7 +62,12 @@ function Chunks({ editor }: { editor: Editor }) {
           {groupRoots(nodes).map((group) => {
             const node = group[0]!;
             return judgesBias(node.question) ? (
-              <Domain key={node.question.id} nodes={group} editor={editor} />
+              <Domain
+                key={node.question.id}
+                nodes={group}
+                editor={editor}
+                startsOpen={node === firstDomain && !node.answer}
+              />
             ) : (
               <QuestionBlock key={node.question.id} node={node} editor={editor} />
             );

@@ -18,6 +18,7 @@ import { selectNearText } from './near-text';
 import { PageText } from './page-text';
 import type { Passage, Rectangle } from './passage';
 import { PaperText } from './paper-text';
+import { proseOf, type Prose } from './prose';
 import { rotated } from './rectangles';
 import { passageAt } from './selection';
 import { areaOf, type TextArea } from './text-area';
@@ -44,6 +45,8 @@ export class PdfView {
   readonly pageCount: number;
   /** Missing without a search, and until its first result. */
   matches?: Matches;
+  /** Missing until `readProse` has resolved. */
+  prose?: Prose;
   readonly failedPages = new Set<number>();
   readonly #options: Options;
   readonly #events = new EventBus();
@@ -51,6 +54,8 @@ export class PdfView {
   readonly #paper: PaperText;
   readonly #passages: { selected?: Passage; shown?: Passage } = {};
   #matcher?: Matcher;
+  #underlined?: Matcher;
+  #readingProse?: Promise<Prose>;
   #query = '';
 
   /** Rejects if the first page cannot be read. */
@@ -128,6 +133,22 @@ export class PdfView {
   highlight(matcher: Matcher | undefined): void {
     this.#matcher = matcher;
     for (let page = 1; page <= this.pageCount; page++) this.#markTerms(page);
+  }
+
+  /** Marks further terms, in place of those of an earlier call. Returns the function that ends this. */
+  underline(matcher: Matcher): () => void {
+    const set = (underlined?: Matcher) => {
+      this.#underlined = underlined;
+      this.highlight(this.#matcher);
+    };
+    set(matcher);
+    return () => {
+      if (this.#underlined === matcher) set(undefined);
+    };
+  }
+
+  async readProse(): Promise<void> {
+    this.prose = await (this.#readingProse ??= proseOf(this.#options.pdf));
   }
 
   async show(passage: Passage): Promise<void> {
@@ -269,7 +290,8 @@ export class PdfView {
   #markTerms(page: number): void {
     if (!this.#pageView(page)) return;
     const pageText = this.#textOf(page);
-    const marks = (this.#matcher?.(pageText.text) ?? []).flatMap(({ start, end, kind }) =>
+    const matches = [this.#matcher, this.#underlined].flatMap((matcher) => matcher?.(pageText.text) ?? []);
+    const marks = matches.flatMap(({ start, end, kind }) =>
       pageText.rectangles(start, end).map((rectangle): [string, Rectangle] => [kind, rectangle]),
     );
     this.#mark('terms', page, marks);

@@ -69,6 +69,7 @@ function describeMember(member: string, before: Question, after: Question): stri
     target: `It links to another group. ${again}`,
     measures: 'What it measures has changed.',
     itemCode: 'Its short name in the figures has changed.',
+    guide: 'Its reading tips or search terms have changed.',
     toolId: 'It belongs to another appraisal tool.',
     tool: 'The description or the cut-offs of its appraisal tool have changed, also for earlier answers.',
   };
@@ -96,6 +97,10 @@ function narrows({ before, after }: Change, questions: Question[]): boolean {
   if (before.parent.questionId !== questionId || !anyOf?.length) return false;
   return !earlier?.length || anyOf.every((answer) => earlier.includes(answer));
 }
+
+/** Tips take no answers, so no completed form needs another look. */
+export const changesOnlyGuides = (changes: Change[]): boolean =>
+  changes.length > 0 && changes.every(({ members }) => members?.join() === 'guide');
 
 const isRemark = ({ kind, required, measures, unit }: Question) => kind === 'text' && !required && !measures && !unit;
 

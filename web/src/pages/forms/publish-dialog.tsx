@@ -13,7 +13,7 @@ import { Dialog } from '../../ui/dialog';
 import { count } from '../../rules/format';
 import { useLoad } from '../../ui/hooks';
 import { Loaded, Note, Table, Totals } from '../../ui/layout';
-import { changeRows, mappableOptions, sidesOf, suggestedPolicy, touchesResults } from './changes';
+import { changeRows, changesOnlyGuides, mappableOptions, sidesOf, suggestedPolicy, touchesResults } from './changes';
 import { nameOf } from './edit';
 import type { FormDraft } from './form-draft';
 import { lostModerators } from './lost-moderators';
@@ -168,7 +168,7 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
         </small>
       )}
       {losses(preview)}
-      {preview.impact?.completed ? (
+      {preview.impact?.completed && !changesOnlyGuides(preview.items) ? (
         <PolicyField
           form={{ id: form, hasAdditions: preview.adds, plotNote: plotNoteOf(preview) }}
           suggested={suggestedPolicy(preview.items, draft.questions)}

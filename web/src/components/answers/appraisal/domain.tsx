@@ -4,6 +4,7 @@ import type { Node } from '../../../rules/tree';
 import { useWindowEvent } from '../../../ui/hooks';
 import type { Editor } from '../editor';
 import { QuestionBlock, SectionHeading } from '../question-block';
+import { DomainContext, ItemGuide, type DomainState } from './item-guide';
 
 /** The domain above closes as this one opens. */
 function keepInPlace(domain: Element): void {
@@ -16,13 +17,22 @@ function keepInPlace(domain: Element): void {
   });
 }
 
-/** Only the current domain shows an empty reason. It stays current while a passage is selected in the paper. */
-export function Domain({ nodes, editor }: { nodes: Node[]; editor: Editor }) {
+type Props = {
+  nodes: Node[];
+  editor: Editor;
+  /** It is current until another one is, so that a reviewer sees its tips before she judges. */
+  startsOpen: boolean;
+};
+
+/** Only the current domain shows its guide and an empty reason. It stays current while the paper is read. */
+export function Domain({ nodes, editor, startsOpen }: Props) {
   const root = useRef<HTMLDivElement>(null);
-  const [isCurrent, setCurrent] = useState(false);
+  const showsAll = Boolean(editor.readOnly || editor.comparison);
+  const [state, setState] = useState<DomainState>(startsOpen && !showsAll ? 'offered' : 'closed');
+  const isCurrent = state !== 'closed';
   function follow({ target, type }: Event) {
     const domain = target instanceof Element && target.closest('.domain');
-    if (domain) setCurrent(domain === root.current);
+    if (domain) setState(domain === root.current ? 'visited' : 'closed');
     if (type === 'click' && domain && domain === root.current && !isCurrent) keepInPlace(domain);
   }
   useWindowEvent('click', follow);
@@ -30,7 +40,6 @@ export function Domain({ nodes, editor }: { nodes: Node[]; editor: Editor }) {
   useWindowEvent('focusin', (event) => document.querySelector('.domain:active') ?? follow(event));
   const [judgement] = nodes as [Node];
   const isOverall = judgement.question.measures === 'biasOverall';
-  const showsAll = editor.readOnly || editor.comparison;
   // Rendering a radio button between its click and its change event would take the choice back.
   const blocks = useMemo(
     () =>
@@ -41,7 +50,9 @@ export function Domain({ nodes, editor }: { nodes: Node[]; editor: Editor }) {
           hidesHeading={node === judgement}
           editor={editor}
           isReason={node.question.kind === 'text' && !node.question.help}
-        />
+        >
+          {node === judgement && !showsAll && <ItemGuide node={node} editor={editor} />}
+        </QuestionBlock>
       )),
     [nodes, editor],
   );
@@ -52,7 +63,7 @@ export function Domain({ nodes, editor }: { nodes: Node[]; editor: Editor }) {
         ref={root}
         class={`domain ${isOverall ? 'overall' : ''} ${isCurrent ? 'current' : ''} ${showsAll ? 'unfolded' : ''}`}
       >
-        {blocks}
+        <DomainContext.Provider value={state}>{blocks}</DomainContext.Provider>
       </div>
     </>
   );

@@ -69,8 +69,13 @@ export function OutcomeAppraisal({ outcomes, editor }: { outcomes: Outcome[]; ed
                   Copy missing judgements from “{all[at - 1]!.outcome.name}”
                 </button>
               )}
-              {domains.map((nodes) => (
-                <Domain key={nodes[0]!.question.id} nodes={nodes} editor={editor} />
+              {domains.map((nodes, position) => (
+                <Domain
+                  key={nodes[0]!.question.id}
+                  nodes={nodes}
+                  editor={editor}
+                  startsOpen={position === 0 && !nodes[0]!.answer}
+                />
               ))}
             </div>
           ),

@@ -21,6 +21,7 @@ export function ToolDialog({ draft, catalogue, edited, onClose }: Props) {
         isNew={!stored}
         others={tools.filter((tool) => tool !== stored)}
         questions={questions}
+        catalogue={catalogue}
         onSave={(next) => (draft.edit(next), onClose())}
       />
       <form method="dialog">

@@ -1,9 +1,12 @@
 // One appraisal tool: its name, the studies that it serves, its items and how they add up.
 import { useState } from 'preact/hooks';
-import { isUpgradePending, METHODS_LEVEL } from '../../../api/upgrade';
+import { isUpgradePending, METHODS_LEVEL, READING_GUIDES_LEVEL } from '../../../api/upgrade';
+import type { ShippedTool } from '../../../rules/appraisal';
+import { withGuide } from '../../../rules/reading-guide';
 import type { Question } from '../../../rules/tree';
 import { Choice, Field, Form } from '../../../ui/controls';
 import { CutOffFields } from './cut-off-fields';
+import { GuideFields, type TypedGuides } from './guide-fields';
 import { RatedOptions } from './rated-options';
 import { ToolPlacement } from './tool-placement';
 import {
@@ -32,22 +35,28 @@ type Props = {
   isNew: boolean;
   others: Tool[];
   questions: Question[];
+  catalogue: ShippedTool[];
   onSave: (questions: Question[]) => void;
 };
 
-export function ToolFields({ start, isNew, others, questions, onSave }: Props) {
+export function ToolFields({ start, isNew, others, questions, catalogue, onSave }: Props) {
   const [tool, setTool] = useState(start);
   const present = itemsOf(start).map(({ label }) => oneLine(label));
   const [lines, setLines] = useState(present.join('\n'));
   const [hasPoints, setHasPoints] = useState(mostPoints(start) > 0);
   const [displaces, setDisplaces] = useState(isNew);
+  const [guides, setGuides] = useState<TypedGuides>(new Map());
   const { about } = tool;
   const setAbout = (changes: Partial<Tool['about']>) => setTool({ ...tool, about: { ...about, ...changes } });
   const displaced = displacedTools(questions, others, tool);
   const source = overallSourceOf(tool);
 
   function save() {
-    const final = withItems(tool, linesOf(lines, present));
+    const guided = tool.questions.map((item) => {
+      const typed = guides.get(item.id);
+      return typed ? withGuide(item, typed, catalogue) : item;
+    });
+    const final = withItems({ ...tool, questions: guided }, linesOf(lines, present));
     const problem = toolProblem(final);
     if (problem) throw new Error(problem);
     const edited = withTool(questions, final, isNew ? undefined : start);
@@ -108,6 +117,9 @@ export function ToolFields({ start, isNew, others, questions, onSave }: Props) {
       >
         <textarea rows={8} value={lines} onInput={(event) => setLines(event.currentTarget.value)} />
       </Field>
+      {!isNew && present.length > 0 && !isUpgradePending(READING_GUIDES_LEVEL) && (
+        <GuideFields items={itemsOf(start)} catalogue={catalogue} typed={guides} onChange={setGuides} />
+      )}
       <RatedOptions
         title="Options of the items"
         options={sharedOptions(tool)}

@@ -1,0 +1,96 @@
+// The open PDF's passages with an item's terms. Each can be shown in the PDF, or quoted.
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { findTerms, previewOf, rankPassages } from '../../../rules/passage-ranking';
+import { withPassage, type Quote } from '../../../rules/quote';
+import type { Sentence } from '../../../rules/sentences';
+import { Highlighted, type Matcher } from '../../../ui/highlighted';
+import { useAction, useLoad } from '../../../ui/hooks';
+import { Icon } from '../../../ui/icon';
+import { ErrorNote } from '../../../ui/layout';
+import { useOpenPdf } from '../../viewer/open-pdf';
+import { showPassage } from '../../viewer/passage';
+
+const FIRST_SHOWN = 3;
+const MORE_SHOWN = 10;
+/** A scan may still have a library's stamp or a page number as text. */
+const MIN_CHARACTERS_PER_PAGE = 200;
+
+type Props = { terms: string[]; underlines: boolean; quotes: Quote[]; onChange: (quotes: Quote[]) => void };
+
+function matcherOf(terms: string[]): Matcher {
+  const find = findTerms(terms);
+  return (text) => find(text).map((span) => ({ ...span, kind: 'sought' }));
+}
+
+export function Passages({ terms, underlines, quotes, onChange }: Props) {
+  const { view, sha256 } = useOpenPdf().pdf ?? {};
+  useLoad(async () => view?.readProse(), [view]);
+  const prose = view?.prose;
+  const ranked = useMemo(() => (prose ? rankPassages(prose.sentences, terms) : []), [prose, terms]);
+  const matcher = useMemo(() => matcherOf(terms), [terms]);
+  useEffect(() => (underlines ? view?.underline(matcher) : undefined), [view, matcher, underlines]);
+  const [showsMore, setShowsMore] = useState(false);
+  const { error, run } = useAction();
+  if (!view || !sha256) return <small>Passages appear here when a PDF is open.</small>;
+  if (!prose) return <small>Looking for passages…</small>;
+  if (ranked.length === 0) {
+    const length = prose.sentences.reduce((sum, { text }) => sum + text.length, 0);
+    return length < MIN_CHARACTERS_PER_PAGE * prose.pageCount ? (
+      <small>This PDF has little or no text to search. It may be a scan.</small>
+    ) : (
+      <small>No passage has this domain’s terms. The paper may use other words.</small>
+    );
+  }
+
+  const passageOf = (sentence: Sentence) => ({
+    sha256,
+    page: sentence.page,
+    text: sentence.text,
+    rectangles: prose.rectanglesOf(sentence),
+  });
+  const quoteOf = ({ page, text }: Sentence) =>
+    quotes.find((quote) => quote.sha256 === sha256 && quote.page === page && quote.text === text);
+  function toggle(sentence: Sentence) {
+    const quoted = quoteOf(sentence);
+    void run(() =>
+      onChange(quoted ? quotes.filter((quote) => quote !== quoted) : withPassage(quotes, passageOf(sentence))),
+    );
+  }
+
+  return (
+    <>
+      <ul class="passages" aria-label="Passages">
+        {ranked.slice(0, showsMore ? MORE_SHOWN : FIRST_SHOWN).map((passage) => {
+          const { sentence } = passage;
+          const isQuoted = Boolean(quoteOf(sentence));
+          return (
+            <li key={`${sentence.page} ${sentence.start}`}>
+              <button
+                type="button"
+                class="quiet"
+                title={sentence.text}
+                onClick={() => showPassage(passageOf(sentence))}
+              >
+                <b>p. {sentence.page}</b>{' '}
+                <span>
+                  <Highlighted text={previewOf(passage)} matcher={matcher} />
+                </span>
+              </button>
+              <button type="button" class="quiet" aria-pressed={isQuoted} onClick={() => toggle(sentence)}>
+                <Icon name={isQuoted ? 'check' : 'plus'} />
+                {isQuoted ? 'Quoted' : 'Quote'}
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+      {ranked.length > FIRST_SHOWN && (
+        <button type="button" class="quiet" aria-expanded={showsMore} onClick={() => setShowsMore(!showsMore)}>
+          {showsMore ? 'Fewer passages' : 'More passages'}
+        </button>
+      )}
+      {prose.pageCount < view.pageCount && <small>Only the first {prose.pageCount} pages were searched.</small>}
+      <ErrorNote error={error} />
+    </>
+  );
+}
