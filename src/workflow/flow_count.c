@@ -48,7 +48,7 @@ static void visit_operation(struct evd_flow_walk *walk, const void *record) {
 
 void evd_flow_walk_add_study(struct evd_flow_walk *walk, const struct evd_study *study,
                              const struct evd_study *screened) {
-    if (!evd_study_exists(study) && had_happened(walk, study->removed->at)) return;
+    if (evd_study_was_undone(study, evd_stamp_ms(walk->time.searches))) return;
     struct evd_study past = *screened;
     if (!evd_study_exists(&past)) past.removed = NULL; /* its import was undone later */
     evd_flow_add_study(walk->tally, &past, evd_flow_classify(walk->rules, &past, evd_call_arena(walk->call)));

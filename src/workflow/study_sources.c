@@ -156,13 +156,9 @@ struct evd_found_records evd_found_records_read(struct evd_call *call, const str
     return records;
 }
 
-static bool existed(const struct evd_study *study, int64_t end_ms) {
-    return evd_study_exists(study) || (study != NULL && study->removed->at > end_ms);
-}
-
 bool evd_study_rests_on_import(struct evd_call *call, const struct evd_source_imports *imports,
                                const struct evd_study *study, evd_uuid import) {
-    if (!existed(study, end_ms_of(imports->cut)) ||
+    if (study == NULL || evd_study_was_undone(study, end_ms_of(imports->cut)) ||
         !evd_uuid_equal(evd_study_primary_at(call, study, imports->cut), study->base.id))
         return false;
     if (imports->searched == NULL)

@@ -6,6 +6,8 @@
 #include "../support/scripted_store.h"
 #include "../support/typist.h"
 
+#include "evidenced/domain/flow/flow.h"
+
 /* The step a test waits for; nobody else may call it. */
 extern const struct evd_command evd_command_undo_import_batch;
 
@@ -295,6 +297,7 @@ static void drive_until_it_waits(struct evd_driver *driver) {
 }
 
 static bool is_taken_over;
+static int64_t away_ms;
 
 /* Takes the study away after the autosave has read it, and before the autosave commits. */
 static void take_away_meanwhile(void *self, const struct evd_write *writes, size_t count) {
@@ -306,9 +309,18 @@ static void take_away_meanwhile(void *self, const struct evd_write *writes, size
     scripted_before_commit(house.script, NULL, NULL);
     drive_until_it_waits(imports.driver);
     ck_assert_int_eq(seen(*study), EVD_NOT_FOUND);
+    away_ms = imports_moment(&imports);
     if (!is_taken_over) return;
     imports_open(&others, &house); /* as another process does that takes this one for dead */
     drive_until_it_waits(others.driver);
+}
+
+static long long records_at(int64_t as_of_ms) {
+    json_t *flow = imports_flow_at(&imports, as_of_ms);
+    const long long count =
+        json_integer_value(json_object_get(json_array_get(json_object_get(flow, "counts"), EVD_FLOW_DATABASES), "n"));
+    json_decref(flow);
+    return count;
 }
 
 static void begins_before_its_study_goes(void) {
@@ -322,6 +334,8 @@ static void begins_before_its_study_goes(void) {
     struct reply undo = imports_look(&imports, imports_id(&begun, "id"));
     expect(&undo, "succeeded", 2, 1);
     ck_assert_int_eq(seen(study), EVD_OK);
+    ck_assert_int_eq(records_at(imports_moment(&imports)), 3); /* the fixture has two */
+    ck_assert_int_eq(records_at(away_ms), 2);
     reply_done(&undo);
     reply_done(&begun);
     if (is_taken_over) imports_close(&others);

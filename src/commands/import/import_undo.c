@@ -228,6 +228,8 @@ static void check_read(struct evd_call *call) {
 /* The study loses an identifier that a study with a similar title took meanwhile. */
 static void restore(struct evd_call *call, struct evd_identities *identities, const struct evd_study_update *update) {
     struct evd_study *study = update->study;
+    study->absence = EVD_NEW(evd_call_arena(call), struct evd_study_absence);
+    *study->absence = (struct evd_study_absence){.from = study->removed->at, .until = evd_stamp_ms(call->stamp)};
     study->removed = NULL;
     study->random_key = evd_study_random_key(study->base.id);
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++)

@@ -3,6 +3,11 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 
+bool evd_study_was_undone(const struct evd_study *study, int64_t at_ms) {
+    if (study->absence != NULL && study->absence->from <= at_ms && at_ms < study->absence->until) return true;
+    return !evd_study_exists(study) && study->removed->at <= at_ms;
+}
+
 evd_uuid evd_link_main_at(const struct evd_study *study, evd_stamp stamp) {
     for (size_t i = study->link_changes.count; i-- > 0;)
         if (study->link_changes.items[i].stamp <= stamp) return study->link_changes.items[i].main;

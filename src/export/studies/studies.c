@@ -33,8 +33,8 @@ void evd_study_table_read(struct evd_call *call, const struct evd_export_stream 
         }
         entry->removal = removal_at_cut(call, entry->study);
         entry->main_report = evd_link_main_at(entry->study, call->cut.stamp);
-        bool was_undone = !evd_study_exists(entry->study) && entry->study->removed->at <= cut_ms;
-        entry->is_exported = !was_undone && (entry->removal == NULL || table->lists_removed);
+        entry->is_exported =
+            !evd_study_was_undone(entry->study, cut_ms) && (entry->removal == NULL || table->lists_removed);
     }
     page->has_more = batch.has_more && page->count == batch.count;
     if (table->read != NULL) table->read(call, &stream->part, page);

@@ -18,6 +18,9 @@ static inline bool evd_study_exists(const struct evd_study *study) {
     return study != NULL && (study->removed == NULL || !evd_uuid_is_nil(study->removed->event));
 }
 
+/** Had the undo or rollback of its import removed the study at that time? `study` must not be NULL. */
+bool evd_study_was_undone(const struct evd_study *study, int64_t at_ms);
+
 static inline bool evd_study_is_merged(const struct evd_study *study) {
     return study != NULL && study->removed != NULL && !evd_uuid_is_nil(study->removed->merged_into);
 }
