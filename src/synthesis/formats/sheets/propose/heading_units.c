@@ -2,6 +2,7 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/imported/spelling.h"
+#include "evidenced/synthesis/domain/results/physical_unit.h"
 #include "formats/input/superscript.h"
 
 /* The brackets that end the heading, or an empty text at its end. Those of `m^(2.7)` do not count. */
@@ -73,7 +74,7 @@ static bool ask_if_arms(struct evd_sheet_reader *reader, const struct evd_result
     const struct evd_imported_question question = {.id = evd_sheet_question_id(reader, "powers", sheet->name),
                                                    OPTIONS(options)};
     const struct evd_text answer = evd_sheet_askf(
-        reader, question, EVD_TEXT_FMT " and " EVD_TEXT_FMT " differ in words with a power. What are these?",
+        reader, question, EVD_TEXT_FMT " and " EVD_TEXT_FMT " differ in a unit or a power. What are these?",
         EVD_TEXT_ARG(first), EVD_TEXT_ARG(second));
     return equals(answer, "arms");
 }
@@ -93,14 +94,20 @@ static bool differs_only_in_brackets(const struct evd_sheet_column *value, const
     return differs;
 }
 
+static bool ends_with_unit(const struct evd_sheet_column *column) {
+    const struct evd_text brackets = last_brackets(column->name);
+    return brackets.size_bytes > 2 && evd_unit_is_physical(head(tail(brackets, 1), brackets.size_bytes - 2));
+}
+
 bool evd_sheet_arms_differ_in_unit(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
     EACH_COLUMN(value, sheet) {
-        if (!is_arm_value(value) || !has_exponent(value->heading->rest)) continue;
+        const bool has_power = is_arm_value(value) && has_exponent(value->heading->rest);
+        if (!has_power && !(is_arm_value(value) && ends_with_unit(value))) continue;
         EACH_COLUMN(other, sheet) {
             if (!is_arm_value(other) || other->group == value->group ||
                 evd_text_equal_ignoring_case(other->heading->rest, value->heading->rest))
                 continue;
-            if (has_exponent(other->heading->rest) ||
+            if ((has_power && has_exponent(other->heading->rest)) || (ends_with_unit(value) && ends_with_unit(other)) ||
                 (ends_with_power(value) && differs_only_in_brackets(value, other, reader->arena)))
                 return !ask_if_arms(reader, sheet, value, other);
         }

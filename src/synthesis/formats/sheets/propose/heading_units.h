@@ -9,8 +9,8 @@ void evd_sheet_match_heading_units(struct evd_sheet_reader *reader, struct evd_r
                                    struct evd_heading_context context);
 
 /**
- * Asks about two arms' values whose headings have different words, if both have a power or they differ only in such
- * brackets. True unless there are none, or a person says that the words name the arms.
+ * Asks about two arms' values whose headings have different words, if both have a power or a unit, or they differ only
+ * in such brackets. True unless there are none, or a person says that the words name the arms.
  */
 bool evd_sheet_arms_differ_in_unit(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet);
 

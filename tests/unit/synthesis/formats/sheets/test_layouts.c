@@ -671,6 +671,9 @@ START_TEST(arms_with_different_powers_in_their_headings_are_not_compared_unasked
     expect(WITH_UNITS("10⁹ CFU", "10⁶ CFU"), "powers=arms",
            "meanSd 10⁹ CFU n=40 21.4 6.2;\nmeanSd 10⁶ CFU* n=41 25 6.8;");
     expect(WITH_UNITS("×10⁹/L", "×109/L"), "", "? powers");
+    expect(WITH_UNITS("mg", "g"), "", "? powers");
+    expect(WITH_UNITS("mg/dL", "mmol/L"), "", "? powers");
+    expect(WITH_UNITS("10 mg", "5 mg"), "", "meanSd 10 mg n=40 21.4 6.2;\n!? powers");
     expect("Study,WBC (×10⁹/L) Intervention mean,Intervention SD,Intervention N,WBC (×10⁶/L) Control mean,Control "
            "SD,Control N\n"
            "Lund 2020,21.4,6.2,40,25,6.8,41",
