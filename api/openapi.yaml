@@ -42932,7 +42932,8 @@ components:
           description: By path, then in the form's order. Changed rows that no candidate answers come last.
         saved:
           $ref: "#/components/schemas/Resolution"
-          description: The last saved resolution. Unless a draft continues it, it is carried over to these candidates.
+          description: The last saved resolution. Unless a draft continues it, it is carried over to these candidates. It then
+            also offers the final answers to additions that none of them was asked for, even if nothing was saved yet.
         draft:
           $ref: "#/components/schemas/Resolution"
           description: The caller's autosave. If it continues the last Save, it is carried over to these candidates.

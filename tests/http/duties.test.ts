@@ -474,6 +474,26 @@ for (const target of [1, 2])
     assert.equal(await trial.state(), 'reconciled');
   });
 
+test('a comparison offers the final additions of a successor who reopened her form and left', async () => {
+  const trial = await Trial.create(1),
+    { review } = trial;
+  const ben = await trial.extract();
+  await republish(review, form(['Deaths', 'Stroke', 'Bleeding']), ASK);
+  const dee = await trial.succeed(ben);
+  await body(trial.send(dee, await trial.offered(dee), 'save'));
+  await trial.add(dee, 'Bleeding', 5);
+  await approve(review);
+  await body(trial.send(dee, [], 'save'));
+  await operate(review, `members/${dee.id}/release`);
+  assert.deepEqual(await approve(review), counts(0, 0, 1));
+  const { view, bases } = await start(review.admin, taskPath(review));
+  await body(review.admin.post(`${taskPath(review)}/task/save`, { ...bases, resolution: { answers: [] } }));
+  assert.deepEqual((await trial.comparison()).saved!.answers, [], 'what she deleted is not offered again');
+  await reconcile(review.admin, taskPath(review), view.saved!);
+  assert.deepEqual(await trial.results(), ['Bleeding|Drug|5', 'Deaths|Drug|10', 'Stroke|Drug|3']);
+  await verified(review);
+});
+
 test('a successor finishes although the additions were removed again', async () => {
   const trial = await Trial.create(),
     { review } = trial;

@@ -274,7 +274,7 @@ types:
       candidates: "How many there are."
       ownCandidate: "The label of the caller's own answers."
       rows: "By path, then in the form's order. Changed rows that no candidate answers come last."
-      saved: "The last saved resolution. Unless a draft continues it, it is carried over to these candidates."
+      saved: "The last saved resolution. Unless a draft continues it, it is carried over to these candidates. It then also offers the final answers to additions that none of them was asked for, even if nothing was saved yet."
       draft: "The caller's autosave. If it continues the last Save, it is carried over to these candidates."
       draftBaseVersion: "The version that the draft is based on."
       refusedAutosave: "The resolution of the caller's last refused autosave. It may be older than `saved`."

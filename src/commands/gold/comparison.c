@@ -1,5 +1,5 @@
 /* A task's candidates, side by side. */
-#include "commands/gold/views.h"
+#include "commands/gold/gold.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
@@ -55,6 +55,14 @@ static bool hides_candidate(struct evd_call *call, const struct comparing *state
     return false;
 }
 
+/* Did the caller's draft, or else the last Save, start from the candidates that are shown? */
+static bool has_seen_inputs(const struct comparing *state, const struct evd_gold_task *task) {
+    const struct evd_uuids shown = state->based.basis.inputs;
+    if (evd_task_draft_is_current(task, state->draft))
+        return state->draft->basis == NULL || evd_uuids_match(shown, state->draft->basis->inputs);
+    return state->saved != NULL && evd_uuids_match(shown, state->saved->inputs);
+}
+
 static void comparison_read(struct evd_call *call) {
     struct comparing *state = EVD_CALL_STATE(call, comparing);
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
@@ -90,6 +98,8 @@ static void comparison_read(struct evd_call *call) {
     evd_resolution_refresh(&state->based, evd_call_arena(call));
     evd_compare_pruned(&state->comparison, &state->based.resolution, evd_call_arena(call));
     read_corrections(call, state);
+    if (!has_seen_inputs(state, task))
+        evd_earlier_gold_offer(call, state->study, &state->comparison, &state->based.resolution);
 }
 
 static struct evd_outcome comparison_refuse(struct evd_call *call) {
@@ -194,7 +204,9 @@ static void comparison_derive(struct evd_call *call) {
                                        .candidates = (int64_t)comparison->candidate_count,
                                        .own_candidate = label_of(comparison, call->caller)};
     if (comparison->definition != NULL) view.form_version = evd_definition_version(comparison->definition)->seq;
-    if (state->saved != NULL) view.saved = has_draft ? state->saved->resolution : &state->based.resolution;
+    if (has_draft && state->saved != NULL) view.saved = state->saved->resolution;
+    if (!has_draft && (state->saved != NULL || state->based.resolution.answers.count > 0))
+        view.saved = &state->based.resolution;
     if (state->draft != NULL) {
         view.draft = has_draft ? &state->based.resolution : show_overtaken(call, state);
         view.draft_base = state->draft->base_version;

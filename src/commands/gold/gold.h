@@ -77,6 +77,10 @@ struct evd_earlier_gold {
 struct evd_earlier_gold evd_earlier_gold_read(struct evd_call *call, const struct evd_task_reads *read,
                                               const struct evd_comparison *comparison);
 
+/** For a comparison that is shown: evd_resolution_add_uncovered with the study's gold, if the caller may read that. */
+void evd_earlier_gold_offer(struct evd_call *call, const struct evd_study *study,
+                            const struct evd_comparison *comparison, struct evd_resolution *resolution);
+
 struct evd_gold_publication;
 
 /**

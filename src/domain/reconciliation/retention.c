@@ -31,7 +31,7 @@ struct retention {
     struct evd_uuid_map given;   /* the new gold's answers, by context */
     struct evd_uuid_map holders; /* the elements that a retained answer may lie under, by context */
     struct evd_uuid_map targets; /* the instances that it may refer to, by id */
-    struct evd_uuid_map removed; /* the earlier answers that may be retained, by context */
+    struct evd_uuid_map unasked; /* the earlier answers that may be retained, by context */
     struct evd_uuid_map earlier_instances;
 };
 
@@ -67,47 +67,42 @@ static bool has_targets(const struct retention *retention, const struct evd_answ
     return true;
 }
 
-/* The removed answers of `earlier` whose places are free. An instance that is in use again holds none of them. */
-static bool *find_removed(struct retention *retention, struct evd_gold_answers earlier,
-                          const struct evd_definition *definition, struct evd_arena *arena) {
-    const struct evd_item_index items = evd_item_index_of(definition, earlier.answers, earlier.count, arena);
-    bool *is_removed = EVD_NEW_ARRAY(arena, bool, earlier.count);
+/* Leaves in `is_unasked` the answers whose places are free. An instance that is in use again holds none of them. */
+static void find_free(struct retention *retention, struct evd_gold_answers earlier, bool *is_unasked) {
     for (size_t i = 0; i < earlier.count; i++) {
-        const struct evd_item item = evd_item_of(&items, &earlier.answers[i]);
         const evd_uuid context = evd_context_of(&earlier.answers[i]);
         evd_uuid id;
         if (parse_instance(&earlier.answers[i], &id))
             evd_uuid_map_put(&retention->earlier_instances, id, &earlier.answers[i]);
-        if (!evd_item_is_removed(definition, &item)) continue;
-        is_removed[i] = evd_uuid_map_get(&retention->given, context) == NULL;
+        if (!is_unasked[i]) continue;
+        is_unasked[i] = evd_uuid_map_get(&retention->given, context) == NULL;
         evd_uuid_map_put(&retention->given, context, &earlier.answers[i]);
-        if (is_removed[i])
-            evd_uuid_map_put(&retention->removed, context, &earlier.answers[i]);
+        if (is_unasked[i])
+            evd_uuid_map_put(&retention->unasked, context, &earlier.answers[i]);
         else
             evd_uuid_map_put(&retention->holders, context, NULL);
     }
-    return is_removed;
 }
 
 /* A retained row means nothing without the arm that it refers to. */
-static void drop_orphaned_rows(struct retention *retention, struct evd_gold_answers earlier, const bool *is_removed) {
+static void drop_orphaned_rows(struct retention *retention, struct evd_gold_answers earlier, const bool *is_unasked) {
     for (size_t i = 0; i < earlier.count; i++) {
         const struct evd_answer *answer = &earlier.answers[i];
-        if (!is_removed[i] || answer->path_count == 0 || has_targets(retention, answer->value)) continue;
+        if (!is_unasked[i] || answer->path_count == 0 || has_targets(retention, answer->value)) continue;
         const evd_uuid row = holder_context(answer, answer->path_count);
-        if (evd_uuid_map_get(&retention->removed, row) != NULL) evd_uuid_map_put(&retention->holders, row, NULL);
+        if (evd_uuid_map_get(&retention->unasked, row) != NULL) evd_uuid_map_put(&retention->holders, row, NULL);
     }
 }
 
-struct evd_gold_answers evd_gold_retain(struct evd_gold_answers gold, struct evd_gold_answers earlier,
-                                        const struct evd_definition *definition, struct evd_arena *arena) {
-    if (earlier.count == 0) return gold;
+/* `gold`, followed by the unasked answers of `earlier` that still have what they depend on. */
+static struct evd_gold_answers with_unasked(struct evd_gold_answers gold, struct evd_gold_answers earlier,
+                                            bool *is_unasked, struct evd_arena *arena) {
     struct evd_gold_answers all = answers_new(gold.count + earlier.count, arena);
     struct retention retention;
     evd_uuid_map_init(&retention.given, arena, gold.count + earlier.count);
     evd_uuid_map_init(&retention.holders, arena, gold.count + earlier.count);
     evd_uuid_map_init(&retention.targets, arena, gold.count + earlier.count);
-    evd_uuid_map_init(&retention.removed, arena, earlier.count);
+    evd_uuid_map_init(&retention.unasked, arena, earlier.count);
     evd_uuid_map_init(&retention.earlier_instances, arena, earlier.count);
     for (size_t i = 0; i < gold.count; i++) {
         struct evd_answer *answer = &gold.answers[i];
@@ -115,19 +110,89 @@ struct evd_gold_answers evd_gold_retain(struct evd_gold_answers gold, struct evd
         evd_uuid_map_put(&retention.given, evd_context_of(answer), answer);
         if (evd_answer_is_element(answer->question, answer->path, answer->path_count)) add_element(&retention, answer);
     }
-    const bool *is_removed = find_removed(&retention, earlier, definition, arena);
+    find_free(&retention, earlier, is_unasked);
     for (size_t depth = 1; depth <= EVD_LIMIT_QUESTION_DEPTH; depth++)
         for (size_t i = 0; i < earlier.count; i++) {
             struct evd_answer *answer = &earlier.answers[i];
-            if (is_removed[i] && answer->path_count == depth &&
+            if (is_unasked[i] && answer->path_count == depth &&
                 evd_answer_is_element(answer->question, answer->path, depth) &&
                 has_holders(&retention, answer, depth - 1))
                 add_element(&retention, answer);
         }
-    drop_orphaned_rows(&retention, earlier, is_removed);
+    drop_orphaned_rows(&retention, earlier, is_unasked);
     for (size_t i = 0; i < earlier.count; i++)
-        if (is_removed[i] && has_holders(&retention, &earlier.answers[i], earlier.answers[i].path_count) &&
+        if (is_unasked[i] && has_holders(&retention, &earlier.answers[i], earlier.answers[i].path_count) &&
             has_targets(&retention, earlier.answers[i].value))
             add_answer(&all, &earlier, i);
     return all;
+}
+
+struct evd_gold_answers evd_gold_retain(struct evd_gold_answers gold, struct evd_gold_answers earlier,
+                                        const struct evd_definition *definition, struct evd_arena *arena) {
+    if (earlier.count == 0) return gold;
+    const struct evd_item_index items = evd_item_index_of(definition, earlier.answers, earlier.count, arena);
+    bool *is_removed = EVD_NEW_ARRAY(arena, bool, earlier.count);
+    for (size_t i = 0; i < earlier.count; i++) {
+        const struct evd_item item = evd_item_of(&items, &earlier.answers[i]);
+        is_removed[i] = evd_item_is_removed(definition, &item);
+    }
+    return with_unasked(gold, earlier, is_removed, arena);
+}
+
+static bool is_covered(const struct evd_comparison *comparison, const struct evd_item *item) {
+    const int64_t item_seq = evd_item_seq(comparison->definition, item, comparison->versions);
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        if (evd_duty_is_answered(comparison->candidates[i].coverage, item_seq, false)) return true;
+    return false;
+}
+
+/* An answer for each row and each chosen value. */
+static struct evd_gold_answers shown_answers(const struct evd_comparison *comparison,
+                                             const struct evd_resolution *resolution, struct evd_arena *arena) {
+    struct evd_gold_answers shown = answers_new(comparison->row_count + resolution->answers.count, arena);
+    for (size_t i = 0; i < comparison->row_count; i++)
+        shown.answers[shown.count++] = *comparison->rows[i].first;
+    for (size_t i = 0; i < resolution->answers.count; i++) {
+        const struct evd_answer_change *given = &resolution->answers.items[i];
+        shown.answers[shown.count++] = (struct evd_answer){.question = given->question,
+                                                           .path = given->path.items,
+                                                           .path_count = given->path.count,
+                                                           .value = &given->value};
+    }
+    return shown;
+}
+
+static struct evd_answer_change choice_of(const struct evd_answer *answer, struct evd_arena *arena) {
+    struct evd_answer_change choice = {.question = answer->question,
+                                       .path.count = answer->path_count,
+                                       .value = *answer->value,
+                                       .notes = answer->notes,
+                                       .quotes.count = answer->quotes.count};
+    if (choice.path.count > 0)
+        choice.path.items = evd_arena_copy(arena, answer->path, choice.path.count * sizeof *answer->path);
+    if (choice.quotes.count > 0)
+        choice.quotes.items =
+            evd_arena_copy(arena, answer->quotes.items, choice.quotes.count * sizeof *choice.quotes.items);
+    return choice;
+}
+
+void evd_resolution_add_uncovered(struct evd_resolution *resolution, const struct evd_comparison *comparison,
+                                  struct evd_gold_answers earlier, struct evd_arena *arena) {
+    const struct evd_item_index items =
+        evd_item_index_of(comparison->definition, earlier.answers, earlier.count, arena);
+    bool *is_uncovered = EVD_NEW_ARRAY(arena, bool, earlier.count);
+    for (size_t i = 0; i < earlier.count; i++) {
+        const struct evd_item item = evd_item_of(&items, &earlier.answers[i]);
+        is_uncovered[i] = !evd_item_is_removed(comparison->definition, &item) && !is_covered(comparison, &item);
+    }
+    const struct evd_gold_answers shown = shown_answers(comparison, resolution, arena),
+                                  all = with_unasked(shown, earlier, is_uncovered, arena);
+    const size_t chosen = resolution->answers.count, count = chosen + all.count - shown.count;
+    if (count == chosen || count > EVD_LIMIT_PINS) return;
+    struct evd_answer_change *choices = EVD_NEW_ARRAY(arena, struct evd_answer_change, count);
+    for (size_t i = 0; i < count; i++)
+        choices[i] =
+            i < chosen ? resolution->answers.items[i] : choice_of(&all.answers[shown.count + i - chosen], arena);
+    resolution->answers.items = choices;
+    resolution->answers.count = count;
 }

@@ -1,6 +1,8 @@
 /*
- * Final answers under a removed question or outcome. Nobody is asked for them any more, so no comparison can replace
- * them: new final answers retain them. Pure.
+ * Final answers that no candidate of the next comparison was asked for. Pure.
+ *
+ * Nobody is asked for a removed question or outcome any more, so new final answers retain those. An addition whose only
+ * reviewer has gone is still asked, so the reconciler decides about it.
  */
 #ifndef EVIDENCED_DOMAIN_RECONCILIATION_RETENTION_H
 #define EVIDENCED_DOMAIN_RECONCILIATION_RETENTION_H
@@ -20,5 +22,12 @@ struct evd_gold_answers evd_gold_carried(const struct evd_candidate *gold, const
  */
 struct evd_gold_answers evd_gold_retain(struct evd_gold_answers gold, struct evd_gold_answers earlier,
                                         const struct evd_definition *definition, struct evd_arena *arena);
+
+/**
+ * Append, as choices, the answers of `earlier` to items of the form that no candidate covers. They have no row, so the
+ * reconciler would otherwise drop them without seeing them. `comparison` has been compared.
+ */
+void evd_resolution_add_uncovered(struct evd_resolution *resolution, const struct evd_comparison *comparison,
+                                  struct evd_gold_answers earlier, struct evd_arena *arena);
 
 #endif

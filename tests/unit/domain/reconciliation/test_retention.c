@@ -48,4 +48,33 @@ START_TEST(final_answers_retain_removed_items_unless_what_they_depend_on_is_gone
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: retention", final_answers_retain_removed_items_unless_what_they_depend_on_is_gone)
+START_TEST(a_reconciler_is_offered_the_final_answers_that_no_candidate_covers) {
+    static const struct {
+        int64_t sought_seq;
+        const char *offered;
+    } cases[] = {{1, "country o=5 o=5/listed o=5/r=31 o=5/r=31/e"}, {2, ""}};
+    begin();
+    for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
+        struct evd_candidate candidate = {.coverage.sought_seq = cases[i].sought_seq};
+        const struct evd_comparison comparison = {.definition = growing_form(4),
+                                                  .versions = growing_versions(3),
+                                                  .candidates = &candidate,
+                                                  .candidate_count = 1};
+        const struct evd_gold_answers earlier = retention_gold(
+            "{'dose':'1.5','funder':'A charity','country':'Peru'," GROWING_BLEEDING "}", EVD_ORIGIN_UNANIMOUS);
+        struct evd_resolution resolution = {0};
+        evd_resolution_add_uncovered(&resolution, &comparison, earlier, &arena);
+        struct evd_answer *offered = EVD_NEW_ARRAY(&arena, struct evd_answer, earlier.count);
+        for (size_t at = 0; at < resolution.answers.count; at++) {
+            const struct evd_answer_change *choice = &resolution.answers.items[at];
+            offered[at] = (struct evd_answer){
+                .question = choice->question, .path = choice->path.items, .path_count = choice->path.count};
+        }
+        ck_assert_str_eq(growing_places(offered, resolution.answers.count), cases[i].offered);
+    }
+    end();
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: retention", final_answers_retain_removed_items_unless_what_they_depend_on_is_gone,
+              a_reconciler_is_offered_the_final_answers_that_no_candidate_covers)
