@@ -15404,7 +15404,9 @@ paths:
 
         A project's imports run one after another. Any other operation gets the phase `stalled` after 30 minutes, and keeps trying.
 
-        Needs the role `admin`.
+        A reconciler can read only the approvals that they started.
+
+        Needs the role `admin` or `reconciler`.
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Operation"
@@ -15488,7 +15490,7 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: GetOperation
-      x-capability: administer
+      x-capability: seeOthers
       x-outcomes:
         - RetryableConflict
         - Refused
@@ -21962,7 +21964,10 @@ paths:
         Publishes gold for open tasks that nobody works on and whose candidates all agree. A study that was
         reconciled before is published only if it has additions, with the earlier choices and under their reconciler's name. Counts are in the operation's `result.approval`.
 
-        Needs the role `admin`. The body has at most 1 MiB.
+        A reconciler needs a form with `consensus`. Their approval skips a study that they may not reconcile yet, and does not count
+        one whose votes are hidden from them.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Form"
@@ -22080,7 +22085,7 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: ApproveUnanimous
-      x-capability: administer
+      x-capability: seeOthers
       x-max-bytes: 1048576
       x-outcomes:
         - RetryableConflict
@@ -22295,7 +22300,7 @@ paths:
         - Reconciliation
       summary: Let reviewers reconcile their own studies
       description: |-
-        Takes effect at once, without a publication. Gold that was already published stays.
+        Takes effect at once, without a publication. Gold that was already published stays. Reconcilers may then also approve the form's tasks.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -41607,6 +41612,23 @@ components:
         correctedTo:
           $ref: "#/components/schemas/AnswerValue"
           description: The reviewer's later answer to this shared question, given in another form. Left out for a reference.
+    CandidateName:
+      type: object
+      description: Who wrote a candidate.
+      required:
+        - candidate
+        - name
+      properties:
+        candidate:
+          type: string
+          maxLength: 2
+          x-max-bytes: 2
+          description: The candidate's label.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its author's name.
     Capacity:
       type: object
       description: Reviewers per study for a form.
@@ -42889,7 +42911,7 @@ components:
             compared.
     ComparisonView:
       type: object
-      description: A task's candidates, without their authors.
+      description: A task's candidates. Only a caller who wrote one of them is told the authors.
       required:
         - task
         - inputEtag
@@ -42952,6 +42974,12 @@ components:
         refusedSave:
           $ref: "#/components/schemas/Resolution"
           description: The resolution of the caller's last refused Save or Complete. It may be older than `saved`.
+        names:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/CandidateName"
+          description: Present only with `ownCandidate`. An author without a name is left out.
     CompleteAndDecideRequest:
       type: object
       description: A Complete and a vote in one stage.

@@ -189,13 +189,21 @@ test('a shared answer that is corrected in another form outdates gold, from then
   assert.equal(await exported(), 'current');
 });
 
-test('only a reconciler who extracted the study is told which candidate is theirs', async () => {
+test('only a reconciler who extracted the study is told whose the candidates are', async () => {
   const trial = await Trial.extracted(daemon, [{ total: 40 }]),
     { review } = trial;
   await body(review.admin.post(`${review.path}/forms/${review.form}/consensus`, { consensus: true }));
   trial.reviewers.push(await review.member('reviewer', 'reconciler'));
   await trial.enter(1, { total: 44 });
-  const { rows, ownCandidate } = (await start(trial.reviewers[1]!, trial.path)).view;
+  for (const [at, name] of ['Ben', 'Ada'].entries())
+    await body(trial.reviewers[at]!.ask('PUT', '/v1/me', { body: { name } }));
+  const { rows, ownCandidate, names } = (await start(trial.reviewers[1]!, trial.path)).view;
   assert.equal(rows[0]!.values.find(({ candidate }) => candidate === ownCandidate)!.value, 44);
-  assert.equal((await body(review.admin.get(`${trial.path}/task`))).ownCandidate, undefined);
+  const totals = names!.map(({ candidate, name }) => [
+    name,
+    rows[0]!.values.find((given) => given.candidate === candidate)!.value,
+  ]);
+  assert.deepEqual(Object.fromEntries(totals), { Ada: 44, Ben: 40 });
+  const third = await body(review.admin.get(`${trial.path}/task`));
+  assert.deepEqual([third.ownCandidate, third.names], [undefined, undefined]);
 });

@@ -281,6 +281,30 @@ test('one person reaches gold by approval, and corrects it by consensus', async 
   assert.equal((await reconcile(solo, taskPath(review), choose({ participants: 3 }))).answers.length, 2);
 });
 
+test('a reconciler approves only a form with consensus, and reads only her own approval', async () => {
+  const review = await Review.ready(daemon, 2, { target: 2 });
+  const [ada, ben] = [await review.member('reviewer', 'reconciler'), await review.member('reviewer')];
+  const form = `${review.path}/forms/${review.form}`;
+  const complete = (person: typeof ada, study: number, participants: number) =>
+    body(
+      person.post(
+        `${review.session(review.studies[study])}/complete`,
+        review.body({ randomised: false, participants }),
+      ),
+    );
+  for (const study of [0, 1]) await complete(ada, study, 40);
+  for (const study of [0, 1]) await complete(ben, study, 40 + study);
+  assert.equal((await ada.post(`${form}/tasks/approve`, {})).json.reason, 'permission');
+  await body(review.admin.post(`${form}/consensus`, { consensus: true }));
+  assert.equal((await ben.post(`${form}/tasks/approve`, {})).json.reason, 'permission');
+  const ofAdmin = await posted(review.admin, `${form}/tasks/approve`, { dryRun: true });
+  assert.equal((await ada.get(`${review.path}/operations/${ofAdmin.id}`)).json.reason, 'permission');
+  const { result } = await posted(ada, `${form}/tasks/approve`);
+  assert.deepEqual(result.approval, { approved: 1, differing: 1, skipped: 0 });
+  assert.equal((await body(ada.get(`${taskPath(review)}/gold`))).publishedBy, ada.id);
+  await verified(review);
+});
+
 test('the notice of an assignment is resolved when the assignment ends', async () => {
   const made = await Extraction.done(daemon, 2),
     { review } = made,

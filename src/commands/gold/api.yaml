@@ -102,6 +102,9 @@ operations:
     description: |
       Publishes gold for open tasks that nobody works on and whose candidates all agree. A study that was
       reconciled before is published only if it has additions, with the earlier choices and under their reconciler's name. Counts are in the operation's `result.approval`.
+
+      A reconciler needs a form with `consensus`. Their approval skips a study that they may not reconcile yet, and does not count
+      one whose votes are hidden from them.
     request: {dryRun: false}
     response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: goldApproval, status: running, phase: sweeping, progress: {done: 0, total: 0}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 0, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
   GetGold:
@@ -124,7 +127,7 @@ operations:
     summary: Let reviewers reconcile their own studies
     audit: Changed who may compare extractions
     description: |
-      Takes effect at once, without a publication. Gold that was already published stays.
+      Takes effect at once, without a publication. Gold that was already published stays. Reconcilers may then also approve the form's tasks.
     request: {consensus: true}
     response: {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13, version: 4}
   RequestReview:
@@ -266,13 +269,19 @@ types:
       changed: "The values changed after the resolution's choice for this row was made."
       choiceUnanimous: "Every candidate now says what was chosen for this changed row, so it needs no confirmation."
       previous: "The values that the choice of a changed row was made on, if they are known."
+  candidate_name:
+    description: Who wrote a candidate.
+    members:
+      candidate: "The candidate's label."
+      name: "Its author's name."
   comparison_view:
-    description: A task's candidates, without their authors.
+    description: A task's candidates. Only a caller who wrote one of them is told the authors.
     members:
       task: "The task."
       inputsChanged: "The candidates changed after they were pinned. Start again to see them."
       candidates: "How many there are."
       ownCandidate: "The label of the caller's own answers."
+      names: "Present only with `ownCandidate`. An author without a name is left out."
       rows: "By path, then in the form's order. Changed rows that no candidate answers come last."
       saved: "The last saved resolution. Unless a draft continues it, it is carried over to these candidates. It then also offers the final answers to additions that none of them was asked for, even if nothing was saved yet."
       draft: "The caller's autosave. If it continues the last Save, it is carried over to these candidates."

@@ -141,6 +141,12 @@ static void prepare(struct evd_call *call, struct evd_phase_step *step, size_t a
     batch->answers += comparison->row_count > 0 ? comparison->row_count : comparison->candidates[0].count;
 }
 
+static struct evd_outcome refuse_requester(const struct evd_membership *requester, const struct evd_form *form) {
+    if (evd_approval_is_allowed(requester, form)) return evd_ok();
+    return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Only an administrator can finalise all studies of this form, "
+                                                       "unless it allows consensus."));
+}
+
 static void batch_read(struct evd_call *call, struct evd_phase_step *step) {
     const struct evd_value form = {.kind = EVD_VALUE_UUID,
                                    .uuid = ((const struct evd_gold_approval *)step->state)->form};
@@ -151,11 +157,14 @@ static void batch_read(struct evd_call *call, struct evd_phase_step *step) {
         EVD_WANT(call, STUDY, ((const struct evd_task_entry *)step->records[i])->study, &batch->studies[i]);
     const struct evd_workflow *workflow = evd_workflow_read(call);
     const struct evd_form *head = evd_bound_form(workflow, form.uuid);
+    const bool is_admin = evd_authority_has(step->requester, EVD_CAN_ADMINISTER);
+    if (head != NULL && !is_admin) batch->outcome = refuse_requester(step->requester, head);
+    if (batch->outcome.code != EVD_OK) return;
     if (head != NULL) batch->comparison = evd_comparison_read(call, head);
     for (size_t i = 0; i < step->count; i++) {
         const struct evd_definition *earlier = batch->comparison.pinned;
         /* That this study has a task would reveal a hidden vote, so it is treated as dormant. */
-        if (evd_blinding_is_strict(step->requester) &&
+        if ((evd_blinding_is_strict(step->requester) || !is_admin) &&
             !evd_form_work_is_visible(step->requester, workflow, batch->studies[i], form.uuid)) {
             batch->dormant++;
             continue;
@@ -164,7 +173,12 @@ static void batch_read(struct evd_call *call, struct evd_phase_step *step) {
             !evd_position_counts(evd_study_form_position(workflow, form.uuid, batch->studies[i], evd_call_arena(call)));
         batch->reads[i] = evd_task_read_of(call, workflow, batch->studies[i], form.uuid);
         if (evd_outcome_entry_of(batch->reads[i].outcome.code)->retryable) batch->outcome = batch->reads[i].outcome;
-        if (is_unattended(call, &batch->reads[i])) prepare(call, step, i);
+        /* A reconciler approves only what she could finalise by hand. */
+        if (is_unattended(call, &batch->reads[i]) &&
+            (is_admin ||
+             evd_task_refuse_reviewer(batch->studies[i], batch->reads[i].form, step->operation->requested_by).code ==
+                 EVD_OK))
+            prepare(call, step, i);
         /* End the batch early if it is large, or has read further form versions: an attempt may hold only a few. */
         if (batch->answers >= BATCH_ANSWERS || batch->choices[i] != NULL ||
             (earlier != NULL && earlier != batch->comparison.pinned))
@@ -200,7 +214,7 @@ static bool batch_derive(struct evd_call *call, struct evd_phase_step *step) {
 const struct evd_operation_plan evd_plan_gold_approval = {
     .kind = EVD_OPERATION_GOLD_APPROVAL,
     .state = &evd_type_gold_approval,
-    .needs = EVD_CAN_ADMINISTER,
+    .needs = EVD_CAN_SEE_OTHERS,
     .phases = EVD_PHASES({EVD_PHASE_SWEEPING, true, batch_read, batch_refuse, batch_derive}),
 };
 
@@ -209,7 +223,8 @@ static void approve_read(struct evd_call *call) {
 }
 
 static struct evd_outcome approve_refuse(struct evd_call *call) {
-    return evd_outcome_of(call->state == NULL ? EVD_NOT_FOUND : EVD_OK);
+    if (call->state == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    return refuse_requester(call->membership, call->state);
 }
 
 static void approve_derive(struct evd_call *call) {
@@ -223,8 +238,14 @@ static void approve_derive(struct evd_call *call) {
 }
 
 const struct evd_command evd_command_approve_unanimous = {
-    EVD_DEFINITION_COMMAND("ApproveUnanimous", "/forms/{form}/tasks/approve", approve_unanimous_request,
-                           operation_view),
+    .name = "ApproveUnanimous",
+    .method = EVD_COMMAND_POST,
+    .path = EVD_TASKS_PATH "/tasks/approve",
+    .needs = EVD_CAN_SEE_OTHERS,
+    .scope = EVD_WRITES_DEFINITIONS,
+    .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,
+    .request = &evd_type_approve_unanimous_request,
+    .answer = &evd_type_operation_view,
     .commit = EVD_COMMIT_OPERATION,
     .read = approve_read,
     .refuse = approve_refuse,

@@ -23,6 +23,7 @@ struct comparing {
     struct evd_uuids current;
     struct evd_based_resolution based;          /* the caller's choices for the candidates that are shown */
     struct evd_shared_corrections *corrections; /* by candidate */
+    const struct evd_person **authors; /* by candidate. NULL for a third person, who judges without knowing them */
     struct evd_comparison comparison;
     struct evd_outcome outcome;
 };
@@ -38,6 +39,14 @@ static void read_corrections(struct evd_call *call, struct comparing *state) {
         evd_reader_fetch(call);
         if (session != NULL) state->corrections[i] = evd_shared_corrections_read(call, &reader, state->study, session);
     }
+}
+
+static void want_authors(struct evd_call *call, struct comparing *state) {
+    const struct evd_comparison *comparison = &state->comparison;
+    if (evd_comparison_candidate(comparison, call->caller) == NULL) return;
+    state->authors = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_person *, comparison->candidate_count);
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        evd_reader_want_person(call, comparison->candidates[i].author, &state->authors[i]);
 }
 
 static bool hides_earlier_answers(const struct evd_call *call, const struct evd_study *study) {
@@ -97,6 +106,7 @@ static void comparison_read(struct evd_call *call) {
         call, (struct evd_resolution_source){.study = state->study, .form = state->form, .draft = state->draft}, shown);
     evd_resolution_refresh(&state->based, evd_call_arena(call));
     evd_compare_pruned(&state->comparison, &state->based.resolution, evd_call_arena(call));
+    want_authors(call, state);
     read_corrections(call, state);
     if (!has_seen_inputs(state, task))
         evd_earlier_gold_offer(call, state->study, &state->comparison, &state->based.resolution);
@@ -181,6 +191,15 @@ static void show_rows(const struct comparing *state, struct evd_comparison_view 
             show_correction(comparison, &comparison->candidates[i], &state->corrections[i].items[at], view);
 }
 
+static void show_names(const struct comparing *state, struct evd_comparison_view *view, struct evd_arena *arena) {
+    for (size_t i = 0; state->authors != NULL && i < state->comparison.candidate_count; i++) {
+        if (state->authors[i] == NULL || state->authors[i]->name.size_bytes == 0) continue;
+        const struct evd_candidate_name named = {.candidate = state->comparison.candidates[i].label,
+                                                 .name = state->authors[i]->name};
+        EVD_LIST_PUT(arena, view->names, NULL, &named);
+    }
+}
+
 /*
  * The resolution of a draft that a later Save has overtaken, for display only. If its choices may be stale, it gets an
  * input etag that matches no candidates, so that sending it again is noticed.
@@ -215,6 +234,7 @@ static void comparison_derive(struct evd_call *call) {
     if (state->refused_save != NULL) view.refused_save = state->refused_save->resolution;
     if (state->refused_autosave != NULL) view.refused_autosave = state->refused_autosave->resolution;
     show_rows(state, &view, evd_call_arena(call));
+    show_names(state, &view, evd_call_arena(call));
     evd_call_receipt(call, &evd_type_comparison_view, &view);
 }
 

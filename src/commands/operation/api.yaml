@@ -12,6 +12,8 @@ operations:
       With `Prefer: wait=N` it waits for the end, and with `Prefer: refusal-as-problem` a refused operation is a 409 problem.
 
       A project's imports run one after another. Any other operation gets the phase `stalled` after 30 minutes, and keeps trying.
+
+      A reconciler can read only the approvals that they started.
     response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: import, status: running, phase: applying, progress: {done: 1000, total: 1200}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: true, source: "Embase, 2026-03-01", counts: {rows: 1200, added: 990, matched: 8, refused: 2, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
   CancelOperation:
     tag: Imports

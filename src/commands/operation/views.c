@@ -64,8 +64,17 @@ static void get_read(struct evd_call *call) {
     state->hides_votes = counts_sessions(state->operation) && evd_any_form_hides_votes(call);
 }
 
+/* A reconciler can start only a bulk approval, and must be able to follow it. */
+static bool may_read(const struct evd_call *call, const struct evd_operation *operation) {
+    if (call->is_operator || evd_authority_has(call->membership, EVD_CAN_ADMINISTER)) return true;
+    return operation != NULL && operation->kind.value == EVD_OPERATION_GOLD_APPROVAL &&
+           evd_uuid_equal(operation->requested_by, call->caller);
+}
+
 static struct evd_outcome get_refuse(struct evd_call *call) {
     const struct get_operation *state = call->state;
+    if (!may_read(call, state->operation))
+        return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Your roles in this project do not allow this."));
     return is_hidden(call, state->operation, state->hides_votes) ? evd_blinded() : evd_view_refuse_missing(call);
 }
 
@@ -80,7 +89,7 @@ static void get_derive(struct evd_call *call) {
 }
 
 const struct evd_command evd_command_get_operation = {
-    EVD_VIEW("GetOperation", "/v1/projects/{project}/operations/{operation}", EVD_CAN_ADMINISTER),
+    EVD_VIEW("GetOperation", "/v1/projects/{project}/operations/{operation}", EVD_CAN_SEE_OTHERS),
     .operator_may = true,
     .answer = &evd_type_operation_view,
     .read = get_read,

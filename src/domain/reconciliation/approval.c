@@ -82,3 +82,7 @@ bool evd_approval_hides_dispute(const struct evd_comparison *comparison, struct 
     }
     return evd_disputes_find(&final, compared, comparison, arena).count > 0;
 }
+
+bool evd_approval_is_allowed(const struct evd_membership *member, const struct evd_form *form) {
+    return evd_authority_has(member, form->consensus ? EVD_CAN_SEE_OTHERS : EVD_CAN_ADMINISTER);
+}

@@ -251,7 +251,7 @@ struct evd_outcome evd_task_refuse_editor(const struct evd_study *study, const s
     if (!is_ready(study, form->base.id))
         return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This study does not have enough completed sessions."));
     if (evd_assignment_is_live(task->assignment, now_ms) && !evd_uuid_equal(task->assignment->assignee, person))
-        return evd_refused(EVD_REASON_NOT_ASSIGNED, EVD_TEXT("This task is assigned to another reconciler."));
+        return evd_refused(EVD_REASON_NOT_ASSIGNED, EVD_TEXT("This task is assigned to somebody else."));
     return evd_outcome_of(evd_editor_claim_excludes(task->claim, person, now_ms) ? EVD_TASK_HELD : EVD_OK);
 }
 

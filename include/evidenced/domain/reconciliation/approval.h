@@ -2,7 +2,11 @@
 #ifndef EVIDENCED_DOMAIN_RECONCILIATION_APPROVAL_H
 #define EVIDENCED_DOMAIN_RECONCILIATION_APPROVAL_H
 
+#include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/reconciliation/comparison.h"
+
+/** May this member start a bulk approval of the form? An administrator may, and with `consensus` a reconciler too. */
+bool evd_approval_is_allowed(const struct evd_membership *member, const struct evd_form *form);
 
 /**
  * Did enough reviewers answer wherever `gold` adds to, changes or drops one of the final answers `earlier`? That is the
