@@ -6,6 +6,7 @@ import { Review } from '../http/support/review.js';
 import { Screening, body } from '../http/support/screening.js';
 import { search, studyIds } from '../http/support/sources.js';
 import { audit, card, click, sees, visit } from './browser.js';
+import { clickInMenu } from './comparisons.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { studyTab } from './study_page.js';
 
@@ -103,7 +104,7 @@ story('an imported review’s data are not shown as the importer’s work, and n
   await sees(card(page, 'Imported studies'), 'they need no PDF');
 
   await page.goto(`${daemon.api}/app/#/projects/${id}/reconcile/${stage.id}/${study.id}`);
-  await click(page, 'Ask for another review');
+  await clickInMenu(page, 'Ask for another review');
   const options = page.getByRole('dialog').locator('option');
   await options.getByText('Imported', { exact: true }).waitFor({ state: 'attached' });
   assert.equal(await options.getByText('You', { exact: true }).count(), 0);

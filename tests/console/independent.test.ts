@@ -145,7 +145,7 @@ story('a default pair is independent, except on the one study that a partner ask
   await click(ada, 'Compare');
   for (let left = STUDIES.length; left > 0; left--) {
     await sees(ada, '1 difference left');
-    await question(ada, 'What the study found').getByRole('button', { name: 'No change' }).click();
+    await question(ada, 'Pain: What the study found').getByRole('button', { name: 'No change' }).click();
     await sees(ada, 'No differences left');
     await click(ada, 'Finalise');
   }

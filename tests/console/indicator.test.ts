@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { body } from '../http/support/screening.js';
 import { audit, click, question, sees, textbox } from './browser.js';
+import { showForm } from './comparisons.js';
 import { setUpStories, story } from './stories.js';
 import { cell, LAPTOP, listing, nameArms, submit, trial } from './tables.js';
 
@@ -87,6 +88,7 @@ story('in a comparison, the indicator counts the differences and then what Final
   await body(ada.post(`${review.session()}/complete`, review.body({ n: 30, dose: '5' })));
   await body(ben.post(`${review.session()}/complete`, review.body({ n: 40, dose: '5' })));
   const page = await show(ada, 'reconcile');
+  await showForm(page);
   await indicates(page, '1 to do');
   await textbox(page, 'Participants').fill('0');
   await textbox(page, 'Dose').fill('5 mg');

@@ -93,8 +93,9 @@ story('a quote survives reload, reconciliation and export', async () => {
   await lead.goto(`${daemon.api}/app/#${project}/reconcile/${review.stage}/${study}`);
   const disputed = question(lead, 'Participants');
   await sees(disputed, 'Another passage');
-  await assertShows(lead, disputed.getByRole('button', { name: table }), 'Table 1');
-  await disputed.getByRole('button', { name: /^Reviewer . 120$/ }).click();
+  await sees(disputed, table);
+  await lead.locator('.quote-marks > div').first().waitFor();
+  await disputed.getByRole('button', { name: /^Reviewer . 120 / }).click();
   await audit(lead, 'quotes-reconciliation');
   await click(lead, 'Finalise');
   await sees(lead, 'No extractions are waiting');

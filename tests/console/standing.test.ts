@@ -235,7 +235,7 @@ story('a pair adds an outcome, one of them leaves, and a successor finishes it w
   await go(adas, `reconcile/${review.stage}/${review.studies[0]}`);
   await sees(adas, 'No differences left');
   await click(adas, 'Show the whole form');
-  await sees(question(adas, 'Funding'), /Reviewers agree\. Not asked: Reviewer [A-C]$/);
+  await sees(question(adas, 'Funding'), /Reviewers agree\. Not asked: Dee$/);
   await click(adas, 'Leave for later');
   await click(adas, 'Finalise all that agree');
   await sees(adas, 'Finalised 2 studies; 0 with differences, 0 skipped.');
@@ -272,11 +272,10 @@ story('a comparison says who was not asked, and offers only the answers of the o
   await go(adas, `reconcile/${review.stage}/${review.studies[0]}`);
   await sees(adas, '2 differences left');
   for (const outcome of ['Death', 'Bleeding']) {
-    const candidates = question(adas, outcome).locator('.candidates');
-    await sees(candidates, 'not asked');
-    assert.equal(await candidates.getByRole('button').count(), 2);
+    const row = adas.locator('.difference', { hasText: outcome });
+    await sees(row, 'Not asked');
+    assert.equal(await row.locator('button.candidate').count(), 2);
   }
-  await question(adas, 'Bleeding').scrollIntoViewIfNeeded();
   await audit(adas, 'not-asked');
 });
 

@@ -7,6 +7,7 @@ import { approve, taskPath } from '../http/support/gold.js';
 import { body } from '../http/support/screening.js';
 import { twoTrialsAndPaper } from '../http/support/two_trials.js';
 import { audit, card, click, faults, launch, MARKUP, newProfile, sees, skip, visit, visitStage } from './browser.js';
+import { clickInMenu } from './comparisons.js';
 import { unfoldExports } from './exports.js';
 import { studyTab } from './study_page.js';
 
@@ -122,7 +123,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await sees(page, 'See table 2.');
   await audit(page, 'accepted-query');
   const comparison = page.url();
-  await click(page, 'Ask for another review');
+  await clickInMenu(page, 'Ask for another review');
   await dialog.getByLabel('Message').fill('Check table 2');
   await click(dialog, 'Send the request');
   await sees(page, 'Review requested');
@@ -134,7 +135,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
     ['Check table 2'],
   );
   await page.goto(comparison);
-  await click(page, 'Ask for another review');
+  await clickInMenu(page, 'Ask for another review');
   await sees(dialog, 'An earlier request is still open.');
   await click(dialog, 'Cancel');
 

@@ -30,6 +30,7 @@ const KINDS: Record<string, Shortcut['kind']> = {
   u: 'deferred',
   q: 'deferred',
   n: 'focus',
+  1: 'instant',
 };
 
 /** The keys that take effect, and those that are reported as early or as kept despite typing. `*` is a click. */
@@ -58,7 +59,8 @@ function play(text: string, gapMs: number) {
         hold!.cancel = () => assert.equal(ran.pop(), key);
       };
     if (key === '*') keys.end();
-    else if (keys.press(key, kind && { kind, run, shownForMs: now - shownAt }) === 'early') early += key;
+    else if (keys.press(key, kind && { kind, run, standsAlone: key === '1', shownForMs: now - shownAt }) === 'early')
+      early += key;
     advance(gapMs);
   }
   const kept = keys.run?.kept.join('') ?? '';
@@ -74,6 +76,8 @@ const CASES: [text: string, gapMs: number, expected: Partial<ReturnType<typeof p
   ['include', 200, {}],
   ['i see', 200, {}],
   ['me', WORD_MS, { ran: 'me' }],
+  ['11', WORD_MS - 1, {}],
+  ['11', WORD_MS, { ran: '11' }],
   ['sss', 200, { ran: 'sss' }],
   ['ix', RUN_MS - 1, {}],
   ['ix', RUN_MS, { ran: 'i' }],

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { confirm } from '../../http/support/analyses.js';
 import { plotRow } from '../analyses.js';
 import { audit, click, question, sees } from '../browser.js';
+import { difference, showForm } from '../comparisons.js';
 import { addTable, assertNear, calibrate, chartTrial, mark, panel, pointOf, readBars, type Chart } from '../charts.js';
 import { open, setUpStories, story } from '../stories.js';
 import { cell, countActions, listing, numbers, submit } from '../tables.js';
@@ -51,7 +52,7 @@ story('two bars with whiskers take 11 actions, and close readings are settled by
   }
 
   const page = await show(ada, 'reconcile'),
-    apart = question(page, 'Pain, Placebo: SE');
+    apart = difference(page, 'Pain, Placebo: SE');
   await click(apart, 'Marks on page 1');
   await sees(page.locator('.figure-marks .reader-1'), /: ±\d/);
   await sees(page.locator('.figure-marks'), /You: ±[56]/);
@@ -59,8 +60,9 @@ story('two bars with whiskers take 11 actions, and close readings are settled by
   await audit(page, 'figure-comparison');
   await apart.getByRole('button', { name: /^You/ }).click();
   // The reconciler's own marks, once withdrawn, leave the cells undecided and the other choices made.
-  const left = page.getByRole('button', { name: /differences? left/ }),
+  const left = page.getByText(/\d differences? left/),
     before = await left.textContent();
+  await showForm(page);
   await cell(page, 'Pain, Drug: Mean').click();
   await click(page, 'Read a figure');
   await calibrate(page, chart);

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { audit, click, question, sees } from '../browser.js';
+import { difference, showForm } from '../comparisons.js';
 import { beside } from '../selections.js';
 import { setUpStories, story } from '../stories.js';
 import { cell, LAPTOP, nameArms, numbers, submit } from '../tables.js';
@@ -125,10 +126,12 @@ story('an arm’s n goes into its results with its quote, unless a result has it
   );
   await submit(other, 'Complete');
   const comparison = await show(ada, 'reconcile');
+  await sees(comparison, '2 differences left');
+  await showForm(comparison);
   await cell(comparison, 'Placebo: n').fill('41');
   await sees(comparison, '1 difference left');
   await audit(comparison, 'arm-n-compared');
-  await question(comparison, 'Pain, 4 weeks, Placebo: n').getByRole('button', { name: /37/ }).click();
+  await difference(comparison, 'Pain, 4 weeks, Placebo: n').getByRole('button', { name: /37/ }).click();
   await submit(comparison, 'Finalise');
   assert.deepEqual(await effects('time', 'n1i', 'n2i'), ['4 weeks|38|37', 'Baseline|39|41']);
 });

@@ -54,9 +54,9 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
     url = page.url().split('?')[0]!,
     actions = await countActions(page);
   const publish = () => submit(page, 'Finalise').then(() => sees(page, 'No extractions are waiting'));
-  await sees(question(page, 'ASA'), '12.1 | 3.4 | 40');
+  await sees(page.locator('.difference.pairing', { hasText: 'ASA' }), '12.1 | 3.4 | 40');
   await audit(page, 'table-pairing');
-  await click(page, 'Pair them');
+  await click(page, 'Pair them all');
   await sees(page, 'No differences left');
   await publish();
   assert.equal(await actions(), 2);
@@ -65,8 +65,7 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
   await bens.correct('44');
   await page.goto(url);
   await sees(page, '1 difference left');
-  await page.keyboard.press('n');
-  await page.locator('.cell:focus-within').getByRole('button', { name: 'You 40' }).press('Enter');
+  await page.getByRole('button', { name: 'You 40' }).press('Enter');
   await publish();
   assert.deepEqual(await effects(...COLUMNS), effectsWith(40));
 

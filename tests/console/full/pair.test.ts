@@ -8,6 +8,7 @@ import { choose } from '../../http/support/gold.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
 import { audit, card, click, question, sees, textbox, visit } from '../browser.js';
+import { showForm } from '../comparisons.js';
 import { daemon, open, setUpStories, story } from '../stories.js';
 import { cell, listing, nameArms, submit, trial } from '../tables.js';
 import { submitCorrection } from '../reasons.js';
@@ -91,6 +92,7 @@ story('a corrected answer is changed or kept by name, and the study’s page has
   ] as const) {
     for (const who of [0, 1]) await work.enter(who, { total, dose: '1.50' });
     const page = await open(review.admin, `${project}/reconcile/${review.stage}/${study}`);
+    await showForm(page);
     await sees(question(page, 'Dose'), 'Reviewers agree');
     await audit(page, 'pair-corrected');
     await click(page, button);
@@ -147,8 +149,9 @@ story('on a phone, every number of a table is on the screen', async () => {
     await submit(page, 'Complete');
   }
   const page = await show(ada, 'reconcile');
+  await showForm(page);
   await check(page, 'phone-compare');
-  assert.deepEqual(await page.locator('.cell .candidates button').allTextContents(), ['You40', 'Partner44']);
+  assert.deepEqual(await page.locator('.candidate .given').allTextContents(), ['40', '44']);
   const study = await show(ben, 'studies');
   await studyTab(study, 'Answers');
   await check(study, 'phone-study');

@@ -5,6 +5,7 @@ import { OUTCOMES } from '../templates.js';
 import { CONTINUOUS, DICHOTOMOUS } from '../../http/support/released-templates.js';
 import { complete } from '../../http/support/results.js';
 import { audit, click, question, sees, textbox } from '../browser.js';
+import { pairAs, showForm } from '../comparisons.js';
 import { setUpStories, story } from '../stories.js';
 import { cell, countActions, LAPTOP, listing, nameArms, numbers, paste, submit, trial } from '../tables.js';
 
@@ -33,10 +34,10 @@ story('a form that stores outcomes inside its arms gets one table, and each name
     assert.equal(await actions(), 16);
   }
   const page = await show(ada, 'reconcile');
-  await click(page, 'Same as “Aspirin”');
-  await sees(page, '8 differences left');
+  await pairAs(page, 'Aspirin');
+  await sees(page, '2 differences left');
   await audit(page, 'table-released-pairing');
-  await click(page, 'Pair them');
+  await click(page, 'Pair them all');
   await click(page, 'You 4 weeks');
   await submit(page, 'Finalise');
   assert.deepEqual(await effects('time', 'm1i', 'sd1i', 'n1i', 'm2i'), [
@@ -105,7 +106,7 @@ for (const [name, { definition }] of Object.entries({ 'inside its arms': DICHOTO
     }
     const page = await show(ada, 'reconcile');
     const time = definition === OUTCOMES.definition ? '' : ', 4 weeks';
-    await click(question(page, `Mortality${time}`), `Same as “Death${time}”`);
+    await pairAs(page, `Death${time}`);
     await sees(page, 'No differences left');
     await click(page, 'Finalise');
     await sees(page, 'No extractions are waiting');
@@ -142,6 +143,7 @@ story('an arm or outcome of one reviewer is kept or left out with its numbers', 
   await audit(page, 'table-kept');
   await click(page, 'You 10');
   await sees(page, 'No differences left');
+  await showForm(page);
   assert.equal(await numbers(page, 'Survival'), '0.75|0.61|0.92||');
   await submit(page, 'Finalise');
   assert.deepEqual(await effects('outcome', 'ai', 'n1i', 'ci', 'n2i'), [
@@ -165,15 +167,17 @@ story('pairing an arm that was already kept shows its differences, and doubles n
     await submit(page, 'Complete');
   }
   const page = await show(ada, 'reconcile');
+  await click(page, 'Not the same');
   for (const arm of ['Aspirin', 'ASA']) await click(question(page, arm), 'Keep');
   await sees(page, 'No differences left');
   await click(page, 'Same as “Aspirin”');
   await page.getByRole('button', { name: 'You 10' }).waitFor();
+  await showForm(page);
   await paste(cell(page, 'Death, Aspirin: Events'), '5/50');
   await click(page, 'Undo');
   await page.locator('.undecided').getByRole('button', { name: 'You 10' }).waitFor();
   await cell(page, 'Death, Aspirin: n').fill('11');
-  await click(question(page, 'Death, Aspirin: Not reported'), 'You none');
+  await click(question(page, 'Death, Aspirin: Not reported'), 'You Left blank');
   await submit(page, 'Finalise');
   assert.deepEqual(await effects('ai', 'n1i', 'ci', 'n2i'), ['1|11|3|30']);
 });

@@ -22,6 +22,7 @@ import {
   visit,
   visitStage,
 } from '../browser.js';
+import { difference, pairAs } from '../comparisons.js';
 import { voteByKeys } from '../keyboard.js';
 import { unfoldExports } from '../exports.js';
 import { TestProvider } from '../provider.js';
@@ -277,13 +278,13 @@ async function correctErrors() {
 
 async function reconcile() {
   const pick = (label: string, name: string) =>
-    question(ada, label).locator('.candidates').getByRole('button', { name }).click();
+    difference(ada, label).locator('.candidate', { hasText: name }).first().click();
   await visit(ada, 'Overview');
   await click(ada.locator('.todo'), 'Compare');
   await click(card(ada, 'Data extraction'), 'Compare');
   await pick('Number of participants', '648');
   await audit(ada, 'comparison');
-  await click(ada, 'Same as “Education”');
+  await pairAs(ada, 'Education');
   await sees(ada, '2 differences left');
   await click(ada, 'Finalise');
   await question(ada, 'Population and setting').locator('.error').waitFor();

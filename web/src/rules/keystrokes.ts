@@ -31,6 +31,8 @@ export type Shortcut = {
   /** `instant` runs at once, under a hold. `deferred` cannot be reverted, so it runs last. `focus` enters a field. */
   kind: 'instant' | 'deferred' | 'focus';
   isBusy?: boolean;
+  /** Less than `WORD_MS` after another key it is typing, as the 2 of "12" is. */
+  standsAlone?: boolean;
   shownForMs?: number;
   run: (hold?: Hold) => unknown;
 };
@@ -55,6 +57,7 @@ type Schedule = (run: () => void, ms: number) => () => void;
 function verdictOf(run: Run | undefined, key: string, shortcut?: Shortcut): Verdict {
   if (!run && (key === ' ' || key === 'enter')) return 'browser';
   if (!shortcut || run?.isTyping || (run && WORD.test(run.letters + key))) return 'typing';
+  if (shortcut.standsAlone && run?.letters) return 'typing';
   if (run?.deferred) return run.deferred.key === key ? 'early' : 'typing';
   // The field would take the rest of a word such as "include".
   if (shortcut.kind === 'focus' && run?.held.some(({ hold }) => hold.cancel)) return 'typing';

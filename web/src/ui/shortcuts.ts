@@ -13,6 +13,7 @@ type Options = {
   kind?: Shortcut['kind'] | (() => Shortcut['kind']);
   /** Keys are refused meanwhile, with a notice. */
   isBusy?: boolean;
+  standsAlone?: Shortcut['standsAlone'];
   /** When the subject of the keys appeared, by `performance.now()`. */
   shownAt?: number;
 };
@@ -56,10 +57,11 @@ function announceTyping(): void {
 function shortcutOf(key: string, pressedAt: number): Shortcut | undefined {
   const binding = [...bindings].find(({ current }) => current.commands[key]);
   if (!binding || takesText()) return undefined;
-  const { commands, kind = 'deferred', isBusy, shownAt = -Infinity } = binding.current;
+  const { commands, kind = 'deferred', isBusy, standsAlone, shownAt = -Infinity } = binding.current;
   return {
     kind: typeof kind === 'function' ? kind() : kind,
     isBusy,
+    standsAlone,
     shownForMs: pressedAt - shownAt,
     run: (hold) => (bindings.has(binding) && !binding.current.isBusy ? commands[key]!(hold) : announceIgnored(key)),
   };

@@ -10,7 +10,7 @@ type Props = Pick<ButtonProps, 'kind'> & {
   onApproved: (counts?: Schemas['ApprovalCounts']) => void;
 };
 
-/** Finalises all studies of a form that have nothing to settle. It needs the role of an administrator. */
+/** Finalises all studies of a form that have nothing to settle. A reconciler may do that only if the form allows consensus. */
 export function ApproveButton({ form, isSolo, kind, onApproved }: Props) {
   const { api } = useProject();
   async function approve() {

@@ -19,7 +19,8 @@ export function DisputesNote({ form, rows, onApproved }: Props) {
   const { link, stages, hasRole, archived } = useProject();
   const [approval, setApproval] = useState<Schemas['ApprovalCounts']>();
   const studies = [...new Map(rows.filter(({ disputed }) => disputed).map(({ studyId, label }) => [studyId, label]))];
-  const capacity = useGet('/forms/{form}', { form }, undefined, { enabled: studies.length > 0 }).value?.capacity;
+  const { capacity, consensus } =
+    useGet('/forms/{form}', { form }, undefined, { enabled: studies.length > 0 }).value ?? {};
   const isSolo = capacity?.target === 1;
   const stage = stages.find(({ formId }) => formId === form);
   if (studies.length === 0) return null;
@@ -51,7 +52,7 @@ export function DisputesNote({ form, rows, onApproved }: Props) {
               Compare {label}
             </a>
           ))}
-        {canSettle && (isSolo || capacity?.importedSuffices) && hasRole('admin') && (
+        {canSettle && (isSolo || capacity?.importedSuffices) && (hasRole('admin') || consensus) && (
           <ApproveButton form={form} isSolo={isSolo} kind="primary" onApproved={approved} />
         )}
         <a href={link('checks')}>See which answers</a>

@@ -7,17 +7,30 @@ import { ApproveButton } from '../../components/disputes/approve-button';
 import { PartnerNote } from '../../components/members/partner-note';
 import { count, titleOf } from '../../rules/format';
 import { Badge, Card, Empty, Note, Page, PagedList } from '../../ui/layout';
+import { useQueryState } from '../../ui/location';
 import { Assignment } from './assignment';
 import { FormConsensus } from './form-consensus';
 
 function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
   const { api, link, hasRole } = useProject();
   const [approval, setApproval] = useState<Schemas['ApprovalCounts']>();
-  const solo = useGet('/forms/{form}', { form }).value?.capacity.target === 1;
+  const [{ finalised }] = useQueryState();
+  const { capacity, consensus } = useGet('/forms/{form}', { form }).value ?? {};
+  const solo = capacity?.target === 1;
+  const empty = (
+    <>
+      No extractions are waiting to be compared.
+      {(finalised || Boolean(approval?.approved)) && (
+        <a class="button primary to-results" href={link('analyses')}>
+          See the results
+        </a>
+      )}
+    </>
+  );
   return (
     <Card
       title={stage.name}
-      actions={hasRole('admin') && <ApproveButton form={form} isSolo={solo} onApproved={setApproval} />}
+      actions={(hasRole('admin') || consensus) && <ApproveButton form={form} isSolo={solo} onApproved={setApproval} />}
     >
       {hasRole('admin') && !solo && <FormConsensus form={form} />}
       {approval && (
@@ -28,10 +41,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
             ' A study is skipped if it is reserved or queried, if too few reviewers have answered, if its final answers were retracted, or if it is in a completed stage.'}
         </Note>
       )}
-      <PagedList
-        load={(page) => api.get('/forms/{form}/tasks', { form }, page)}
-        empty="No extractions are waiting to be compared."
-      >
+      <PagedList load={(page) => api.get('/forms/{form}/tasks', { form }, page)} empty={empty}>
         {(task) => (
           <>
             <span class="grow">{titleOf(task)}</span>

@@ -1,9 +1,12 @@
-// The rows of a comparison as the form shows them, and what choosing a reviewer's answer changes. Pure.
+// The rows of a comparison in words, and what choosing a reviewer's answer changes. Pure.
+import type { Schemas } from '@evidenced/client';
 import { resultsOf } from '../../components/answers/outcomes/by-outcome';
 import { joined } from '../../components/answers/outcomes/outcome';
 import { compareTimes } from '../../rules/time-order';
+import { isCopy } from '../../components/answers/table/arm-size';
 import { isNumeric, NOT_REPORTED } from '../../components/answers/table/cells';
 import {
+  compareNames,
   contentOf,
   elementOf,
   FormTree,
@@ -34,7 +37,21 @@ function editOf(row: Row, candidate: string): Edit {
   return { question: row.question, path: row.path, value, notes, quotes };
 }
 
+/** What the daemon tells somebody who extracted the study. A third person has none of it. */
+type People = { own?: string; isOwnImported?: boolean; names?: Schemas['CandidateName'][] };
+
+/** Two numbers that a paper prints together, and what stands between and after them. */
+const PRINTED_PAIRS: [Question['measures'], Question['measures'], string, string][] = [
+  ['events', 'participants', ' of ', ''],
+  ['mean', 'sd', ' (', ')'],
+  ['mean', 'se', ' (', ')'],
+  ['ciLower', 'ciUpper', ' to ', ''],
+];
+
 export class Differences {
+  readonly own?: string;
+  /** The user's answers came with the project's file. */
+  readonly isOwnImported: boolean;
   /** The user's own first, because the letters change from study to study. */
   readonly candidates: string[];
   /** Has every reviewer's instances, to put any answer into words. */
@@ -42,17 +59,21 @@ export class Differences {
   readonly #byNode: Map<string, Row[]>;
   readonly #byKey: Map<string, Row>;
   readonly #numbers: Answer[];
+  readonly #people: Map<string, string>;
+  readonly #names = new Map<Row, string[]>();
 
   constructor(
     questions: Question[],
     readonly rows: Row[],
     count: number,
-    readonly own?: string,
-    /** The user's answers came with the project's file. */
-    readonly isOwnImported = false,
+    { own, isOwnImported = false, names = [] }: People = {},
   ) {
+    this.own = own;
+    this.isOwnImported = isOwnImported;
+    this.#people = new Map(names.map(({ candidate, name }) => [candidate, name]));
     this.candidates = Array.from({ length: count }, (_, index) => candidateLabel(index)).sort(
-      (a, b) => Number(b === own) - Number(a === own),
+      (a, b) =>
+        Number(b === own) - Number(a === own) || compareNames(this.#people.get(a) ?? '', this.#people.get(b) ?? ''),
     );
     this.#all = new FormTree(
       questions,
@@ -75,15 +96,19 @@ export class Differences {
     return this.candidates.filter((candidate) => wasAsked(row, candidate));
   }
 
-  who(candidate: string, isShort = false): string {
+  who(candidate: string): string {
     if (candidate === this.own) return this.isOwnImported ? 'Imported' : 'You';
-    if (this.#isPair) return 'Partner';
-    return isShort ? candidate : `Reviewer ${candidate}`;
+    return this.#people.get(candidate) ?? (this.#isPair ? 'Partner' : `Reviewer ${candidate}`);
   }
 
   whose(candidate: string): string {
     if (candidate === this.own) return this.isOwnImported ? 'the imported' : 'your';
-    return this.#isPair ? 'your partner’s' : `reviewer ${candidate}’s`;
+    return `${this.#people.get(candidate) ?? (this.#isPair ? 'your partner' : `reviewer ${candidate}`)}’s`;
+  }
+
+  /** Begins with the letter that stands for the candidate. */
+  initialOf(candidate: string): string {
+    return this.#people.get(candidate) ?? (candidate === this.own || this.#isPair ? this.who(candidate) : candidate);
   }
 
   /** For a row without a difference. */
@@ -127,10 +152,72 @@ export class Differences {
     return this.#unreported(row, candidate).includes(this.#measureOf(row.question) ?? '') ? NOT_REPORTED : undefined;
   }
 
+  /** What stands before and after a reviewer's number where a paper prints it, such as "26 of " before an n. */
+  contextOf(row: Row, candidate: string): { before?: string; after?: string } {
+    const measure = this.#measureOf(row.question);
+    for (const [first, second, between, end] of givenBy(row, candidate) && !this.#isArmSize(row) ? PRINTED_PAIRS : []) {
+      const other = (measure === first || measure === second) && this.#sibling(row, measure === first ? second : first);
+      const given = other && givenBy(other, candidate);
+      if (!given) continue;
+      const text = this.describe(other, given.value);
+      return measure === first ? { after: between + text + end } : { before: text + between, after: end };
+    }
+    return {};
+  }
+
+  /** Whether the final answer in `tree` is the candidate's answer or blank. */
+  isTaken(row: Row, candidate: string, tree: FormTree): boolean {
+    const [given, final] = [givenBy(row, candidate)?.value, tree.answerAt(row)?.value];
+    if (given !== undefined || final !== undefined) return this.agree(row, given, final);
+    const list = this.#sibling(row, 'notReported');
+    const isIn = (items: unknown) => [items].flat().includes(this.#measureOf(row.question));
+    return !list || isIn(this.#unreported(row, candidate)) === isIn(tree.answerAt(list)?.value);
+  }
+
+  /** A list of unreported numbers that was settled with one of them, and so needs no entry of its own. */
+  isSettledByNumbers(row: Row, tree: FormTree): boolean {
+    if (this.#measureOf(row.question) !== 'notReported') return false;
+    const siblings = this.#all.inside(row.path?.at(-1)?.question ?? '');
+    return siblings.some(({ id }) => {
+      const number = this.#byKey.get(keyOf({ question: id, path: row.path }));
+      const isTaken = (candidate: string) =>
+        this.isTaken(number!, candidate, tree) && this.isTaken(row, candidate, tree);
+      return number && !number.agreed && this.listSettledBy(number) === row && this.asked(row).some(isTaken);
+    });
+  }
+
+  /** Whether everybody gave a free text that no result depends on. */
+  isWording(row: Row): boolean {
+    const { kind, measures } = this.#all.questions.get(row.question) ?? {};
+    return kind === 'text' && !measures && !row.agreed && !row.changed && row.values.length === this.asked(row).length;
+  }
+
+  /** Equal for rows that repeat one difference: an arm's n in each of its results, or a time point in each arm. */
+  repeatKeyOf(row: Row): string {
+    if (row.changed) return keyOf(row);
+    if (this.#isArmSize(row)) return signatureOf(row) + keyOf(this.#armAbove(row)!);
+    const isTime = this.#measureOf(row.question) === 'time' && row.values.length > 1;
+    return isTime ? signatureOf(row) + signatureOf(this.parentOf(row) ?? row) + this.#outcomeOf(row) : keyOf(row);
+  }
+
+  /** What rows with one `repeatKeyOf` have in common. Undefined for a row that stands for itself. */
+  sharedBy([row, ...others]: Row[], tree: FormTree): string[] | undefined {
+    if (others.length === 0) return undefined;
+    return [
+      this.#isArmSize(row!) ? String(tree.answerAt(this.#armAbove(row!)!)?.value ?? '') : this.#outcomeOf(row!, tree),
+    ];
+  }
+
+  /** The names of the instances that the row lies in, and its own if it is one. */
+  namesOf(row: Row): string[] {
+    if (!this.#names.has(row)) this.#names.set(row, this.#all.namesOn(row.path ?? []));
+    return this.#names.get(row)!;
+  }
+
   /** An instance's name, with what tells it from its namesakes. */
-  titleOf({ path }: Row): string {
-    const isInTime = this.#measureOf(path!.at(-2)?.question) === 'time';
-    return joined(...this.#all.namesOn(path!).slice(isInTime ? -2 : -1));
+  titleOf(row: Row): string {
+    const isInTime = this.#measureOf(row.path!.at(-2)?.question) === 'time';
+    return joined(...this.namesOf(row).slice(isInTime ? -2 : -1));
   }
 
   /** The row of the instance that this row is directly inside. */
@@ -256,21 +343,32 @@ export class Differences {
   }
 
   #followers(row: Row, candidate: string, open: Set<string>): Row[] {
-    const measure = this.#measureOf(row.question);
+    if (!elementOf(row)) return [this.listSettledBy(row) ?? []].flat();
     const pending = this.rows.filter((other) => other !== row && !other.changed && open.has(keyOf(other)));
-    if (elementOf(row)) {
-      const results = this.#resultsOf(row);
-      if (!givenBy(row, candidate)) return results;
-      if (row.values.length > 1) return [];
-      // An instance that only one reviewer has comes with their answers.
-      return [...results, ...pending.filter((other) => [row, ...results].some((owner) => isBelow(other, owner)))];
-    }
-    if (measure === 'time' && row.values.length > 1) {
-      // The same time point of this outcome in the other arms.
-      const identity = (time: Row) => signatureOf(time) + signatureOf(this.parentOf(time) ?? time);
-      return pending.filter((other) => identity(other) === identity(row));
-    }
-    return [this.listSettledBy(row) ?? []].flat();
+    const results = this.#resultsOf(row);
+    if (!givenBy(row, candidate)) return results;
+    if (row.values.length > 1) return [];
+    // An instance that only one reviewer has comes with their answers.
+    return [...results, ...pending.filter((other) => [row, ...results].some((owner) => isBelow(other, owner)))];
+  }
+
+  /** The arm of the result that an answer belongs to. */
+  #armAbove(row: Row): Row | undefined {
+    const parent = this.parentOf(row);
+    if (!parent || this.#measureOf(parent.question) === 'arm') return parent;
+    return this.armOf(parent) ?? this.#armAbove(parent);
+  }
+
+  /** Whether every reviewer took this n of a result from its arm. */
+  #isArmSize(row: Row): boolean {
+    return row.values.length > 1 && row.values.every(isCopy) && this.#armAbove(row) !== undefined;
+  }
+
+  /** The name of the outcome that the row lies in. */
+  #outcomeOf({ path = [] }: Row, tree = this.#all): string {
+    const depth = path.findIndex(({ question }) => this.#measureOf(question) === 'outcome');
+    const at = path.slice(0, depth < 0 ? undefined : depth + 1);
+    return String((at[0] && tree.answerAt({ question: at.at(-1)!.question, path: at }))?.value ?? '');
   }
 
   #resultsOf(row: Row): Row[] {

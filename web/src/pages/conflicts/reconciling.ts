@@ -1,22 +1,21 @@
 // What the components of a comparison share.
 import type { LiveForm } from '../../components/answers/use-form';
 import type { Action } from '../../ui/hooks';
+import type { Difference } from './difference-list';
 import type { Differences } from './differences';
 import type { Resolution, Row } from '../../rules/resolution';
 
 export type Reconciling = {
   form: LiveForm;
   differences: Differences;
+  list: Difference[];
   action: Action;
-  /** Pairs of instances that their numbers suggest. */
-  suggested: [Row, Row][];
-  /** The row needs a choice. */
-  isOpen: (row: Row) => boolean;
-  /** The reviewers differ, or the reconciler has overruled them. */
-  isDisputed: (row: Row) => boolean;
-  pick: (rows: Row[], candidate: string) => void;
-  /** The keys of the study's final answers, if it has any yet. */
-  finalKeys: () => Promise<Set<string>>;
+  /** Takes a reviewer's answers. Returns what reverts that. */
+  pick: (rows: Row[], candidate: string) => () => void;
+  /** Makes each first group the same instance as its second, under the second's name. */
+  pair: (...pairs: [Row[], Row[]][]) => Promise<void>;
+  /** Lists the instances of a suggested pairing one by one. */
+  declinePairing: (difference: Difference) => void;
   /** Changes the pairs, and reads the comparison again. */
   realign: (change: (resolution: Resolution) => Resolution) => Promise<void>;
 };

@@ -1,6 +1,5 @@
 // Asks a reviewer to look at their form again, or one more reviewer to extract the study.
 import type { Schemas } from '@evidenced/client';
-import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { MemberOptions } from '../../components/members/members';
 import { Field, Form, textOf } from '../../ui/controls';
@@ -10,11 +9,15 @@ import type { Differences } from './differences';
 
 export type ReviewRequest = Omit<Schemas['RequestReviewRequest'], 'generation'>;
 
-type Props = { differences: Differences; isRequested: boolean; onRequest: (request: ReviewRequest) => Promise<void> };
+type Props = {
+  differences: Differences;
+  isRequested: boolean;
+  onRequest: (request: ReviewRequest) => Promise<void>;
+  onClose: () => void;
+};
 
-export function RequestReview({ differences, isRequested, onRequest }: Props) {
+export function RequestReview({ differences, isRequested, onRequest, onClose }: Props) {
   const { me } = useProject();
-  const [isOpen, setOpen] = useState(false);
   const labels = differences.candidates;
   function send(data: FormData) {
     const person = textOf(data, 'person');
@@ -22,37 +25,30 @@ export function RequestReview({ differences, isRequested, onRequest }: Props) {
     return onRequest(labels.includes(person) ? { candidate: person, message } : { reviewerId: person, message });
   }
   return (
-    <div>
-      <button type="button" class="quiet" onClick={() => setOpen(true)}>
-        Ask for another review
-      </button>
-      {isOpen && (
-        <Dialog title="Ask for another review" onClose={() => setOpen(false)}>
-          {isRequested && (
-            <Note tone="warn">An earlier request is still open. A new one withdraws it and deletes its message.</Note>
-          )}
-          <Form submit={isRequested ? 'Replace the request' : 'Send the request'} onSubmit={send}>
-            <Field label="Who" hint="They find it under “Overview”. Your choices are kept.">
-              <select name="person">
-                <optgroup label="To look again">
-                  {labels.map((label) => (
-                    <option value={label}>{differences.who(label)}</option>
-                  ))}
-                </optgroup>
-                <optgroup label="As one more reviewer">
-                  <MemberOptions roles={['reviewer']} except={differences.own && me} />
-                </optgroup>
-              </select>
-            </Field>
-            <Field label="Message">
-              <textarea name="message" rows={2} />
-            </Field>
-          </Form>
-          <form method="dialog">
-            <button class="quiet">Cancel</button>
-          </form>
-        </Dialog>
+    <Dialog title="Ask for another review" onClose={onClose}>
+      {isRequested && (
+        <Note tone="warn">An earlier request is still open. A new one withdraws it and deletes its message.</Note>
       )}
-    </div>
+      <Form submit={isRequested ? 'Replace the request' : 'Send the request'} onSubmit={send}>
+        <Field label="Who" hint="They find it under “Overview”. Your choices are kept.">
+          <select name="person">
+            <optgroup label="To look again">
+              {labels.map((label) => (
+                <option value={label}>{differences.who(label)}</option>
+              ))}
+            </optgroup>
+            <optgroup label="As one more reviewer">
+              <MemberOptions roles={['reviewer']} except={differences.own && me} />
+            </optgroup>
+          </select>
+        </Field>
+        <Field label="Message">
+          <textarea name="message" rows={2} />
+        </Field>
+      </Form>
+      <form method="dialog">
+        <button class="quiet">Cancel</button>
+      </form>
+    </Dialog>
   );
 }

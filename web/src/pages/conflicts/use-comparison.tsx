@@ -1,12 +1,12 @@
-// Connects a comparison and the reconciler's draft to the form that shows them.
+// Connects a comparison and the reconciler's draft to the list of differences, and to the form of the final answers.
 import type { Schemas } from '@evidenced/client';
-import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Comparison } from '../../components/answers/editor';
-import { keyOf, type Node, type Question } from '../../rules/tree';
+import { keyOf, type Question } from '../../rules/tree';
 import { TABLES_TOPIC, useForm } from '../../components/answers/use-form';
-import { Candidates } from './candidates';
+import { listDifferences } from './difference-list';
 import { Differences } from './differences';
-import { InstanceDifferences } from './instance-differences';
+import { FormRemark } from './form-remark';
 import type { Reconciling } from './reconciling';
 import { amend, choose, decidedKeys, finalAnswers, openKeys, revert, type Row } from '../../rules/resolution';
 import type { ResolutionDraft } from './resolution-draft';
@@ -19,19 +19,14 @@ type Opened = {
   autosave: ResolutionDraft;
 };
 
-function show(view: Reconciling, nodes: Node[], compact?: boolean) {
-  const rows = nodes.flatMap((node) => view.differences.at(node));
-  if (rows.length === 0) return null;
-  if (nodes[0]!.question.kind === 'unit') return <InstanceDifferences rows={rows} view={view} compact={compact} />;
-  const disputed = rows.filter(view.isDisputed);
-  if (disputed.length > 0 || compact)
-    return disputed.map((row) => <Candidates key={keyOf(row)} rows={[row]} view={view} compact={compact} />);
-  return <small class="agreed">✓ {view.differences.agreementText(rows[0]!)}</small>;
-}
+type Page = Pick<Reconciling, 'action' | 'realign'> & {
+  /** The keys of the study's final answers, if it has any yet. */
+  finalKeys: () => Promise<Set<string>>;
+};
 
-export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' | 'finalKeys' | 'realign'>) {
+export function useComparison(opened: Opened, { action, realign, finalKeys }: Page) {
   const { autosave, questions, isOwnImported } = opened;
-  const { rows, candidates, ownCandidate } = opened.comparison;
+  const { rows, candidates, ownCandidate, names } = opened.comparison;
   const form = useForm(questions, {
     read: () => finalAnswers(rows, autosave.resolution),
     write: (...change) => autosave.set(amend(autosave.resolution, ...change)),
@@ -41,8 +36,12 @@ export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' |
       return (places = edits) => autosave.set(revert(autosave.resolution, resolution, places));
     },
   });
-  const differences = useMemo(() => new Differences(questions, rows, candidates, ownCandidate, isOwnImported), [rows]);
-  const suggested = useMemo(() => suggestPairs(rows, questions), [rows]);
+  const differences = useMemo(
+    () => new Differences(questions, rows, candidates, { own: ownCandidate, isOwnImported, names }),
+    [rows],
+  );
+  const suggestions = useMemo(() => suggestPairs(rows, questions), [rows]);
+  const [declined, setDeclined] = useState<string[]>([]);
   const open = openKeys(rows, autosave.resolution);
   const decided = decidedKeys(autosave.resolution);
 
@@ -60,39 +59,56 @@ export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' |
     );
   }
 
+  const isOpen = (row: Row) => open.has(keyOf(row)) && !implied.has(row) && !followsArm(row);
+
+  /** The reviewers differ, or the reconciler has overruled them. */
   function isDisputed(row: Row): boolean {
-    if (followsArm(row)) return false;
+    if (implied.has(row) || followsArm(row)) return false;
     if (open.has(keyOf(row)) || row.values.some(({ correctedTo }) => correctedTo !== undefined)) return true;
-    if (!decided.has(keyOf(row))) return false;
+    if (!decided.has(keyOf(row)) || differences.isSettledByNumbers(row, form.tree)) return false;
     // What was kept with one reviewer's instance has nothing to be compared with.
     const isUncontested = row.agreed || differences.parentOf(row)?.values.length === 1;
     return !(isUncontested && differences.agree(row, form.tree.answerAt(row)?.value, row.values[0]?.value));
   }
 
+  const suggested = suggestions.filter(([, named]) => !declined.includes(keyOf(named)));
+  const list = listDifferences({ differences, tree: form.tree, suggested, isOpen, isDisputed });
   const view: Reconciling = {
-    ...page,
+    action,
+    realign,
     form,
     differences,
-    suggested,
-    isOpen: (row) => open.has(keyOf(row)) && !implied.has(row) && !followsArm(row),
-    isDisputed,
+    list,
     pick(picked, candidate) {
-      // Not `open`: a question that was not redrawn has the view of an earlier render.
+      // Not `open`: a key's command may come from an earlier render.
       const stillOpen = openKeys(rows, autosave.resolution);
       form.apply(picked.flatMap((row) => differences.pick(row, candidate, stillOpen)));
+      return form.prepareUndo([]);
     },
+    async pair(...groups) {
+      const undecided = list.flatMap((each) =>
+        ['pairing', 'unmatched'].includes(each.kind) && each.isOpen ? each.groups : [],
+      );
+      const pairs = new Map(
+        groups.flatMap(([group, named]) => [
+          ...differences.pairsOf(group, named),
+          ...differences.pairsAtOtherTimes(group[0]!, named[0]!, undecided),
+        ]),
+      );
+      const final = await finalKeys();
+      return realign((resolution) => differences.pairAll(resolution, [...pairs], final));
+    },
+    declinePairing: ({ groups }) => setDeclined([...declined, ...groups.flat().map(keyOf)]),
   };
-  const isLeft = (row: Row) => view.isOpen(row) && form.tree.asks(row);
+  const isLeft = (row: Row) => isOpen(row) && form.tree.asks(row);
   const comparison: Comparison = {
-    show: (nodes, compact) => show(view, nodes, compact),
-    isOpen: (node) => differences.at(node).some(view.isOpen),
+    show(nodes, compact) {
+      const shown = nodes.flatMap((node) => differences.at(node));
+      return shown.length > 0 && <FormRemark rows={shown} view={view} isOpen={isOpen} compact={compact} />;
+    },
+    isOpen: (node) => differences.at(node).some(isOpen),
     countOpen: (nodes) => new Set(nodes.flatMap((node) => differences.at(node)).filter(isLeft)).size,
     answersAt: (node) => differences.at(node).flatMap(({ values }) => values),
   };
-  return {
-    form,
-    comparison,
-    differences,
-    left: rows.filter(isLeft),
-  };
+  return { view, comparison, left: rows.filter(isLeft) };
 }

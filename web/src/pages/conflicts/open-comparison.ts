@@ -1,0 +1,79 @@
+// Claims a study's comparison, and reads what its page needs.
+import { Reconciliation, type Schemas } from '@evidenced/client';
+import { outbox } from '../../api/commands';
+import { nullIfMissing, type ProjectApi } from '../../api/project-api';
+import { AnswerValidator } from '../../api/validation';
+import { readFinalAnswers } from '../../components/answers/final-answer-tree';
+import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
+import { hasImportedAnswers } from '../../components/study/imported-answers';
+import { additionsBetween, withPublishedOutcomes } from '../../rules/additions';
+import { ResolutionDraft, storedName } from './resolution-draft';
+
+export const TASK = '/studies/{study}/forms/{form}/task';
+
+async function read(api: ProjectApi, ids: { study: string; form: string }) {
+  const comparison = await api.get(TASK, ids);
+  const { draft, saved, draftBaseVersion = null, task, inputEtag } = comparison;
+  const draftIsCurrent = draftBaseVersion === task.versionId;
+  const autosave = new ResolutionDraft({
+    task: new Reconciliation(api.client, api.project, comparison),
+    stored: (draftIsCurrent && draft) || saved || { answers: [] },
+    isDraft: draftIsCurrent && Boolean(draft),
+    inputEtag,
+    store: api.client.personalStore,
+    name: storedName(ids),
+    timers: api.client.wire.timers,
+  });
+  return { comparison, autosave, overtaken: draftIsCurrent ? undefined : draft };
+}
+
+/** `additions`: what the form has gained since the final answers, if a publication asked for that, and what a load left open in them. */
+async function readForm(api: ProjectApi, ids: { study: string; form: string }, view: Schemas['ComparisonView']) {
+  const { form } = ids;
+  const { publishedVersion, policies = [] } = await api.get('/forms/{form}', { form });
+  const compared = await api.questions(form, view.formVersion);
+  const published = publishedVersion === view.formVersion ? compared : await api.questions(form, publishedVersion!);
+  const asking = policies.filter(({ askAdditions, seq }) => askAdditions && seq <= view.formVersion);
+  const gold =
+    view.task.goldId && asking.length > 0
+      ? await api.get('/studies/{study}/forms/{form}/gold', ids).catch(nullIfMissing)
+      : undefined;
+  const earlier =
+    gold && asking.some(({ seq }) => seq > gold.formVersion)
+      ? await api.questions(form, gold.soughtFormVersion ?? gold.formVersion)
+      : undefined;
+  return {
+    questions: withPublishedOutcomes(compared, published),
+    additions: earlier && additionsBetween(earlier, compared),
+    final: earlier ? await readFinalAnswers(api, ids.study, form) : null,
+  };
+}
+
+export async function openComparison(
+  api: ProjectApi,
+  me: string,
+  ids: { study: string; form: string },
+  signal: AbortSignal,
+) {
+  await draftsClosed();
+  await outbox.settled(outbox.list().filter(({ path }) => path.includes(ids.study)));
+  await api.post(`${TASK}/start`, ids, {});
+  const [record, first, isOwnImported] = await Promise.all([
+    api.get('/studies/{study}', ids),
+    read(api, ids),
+    hasImportedAnswers(api, me, ids.study, ids.form),
+  ]);
+  // Choices from a closed tab may pair instances, which changes the comparison.
+  const current = (await first.autosave.resume()) ? await read(api, ids) : first;
+  holdDraft(current.autosave, signal);
+  return {
+    ids,
+    record,
+    isOwnImported,
+    validator: new AnswerValidator(api, ids.form, current.comparison.formVersion),
+    ...(await readForm(api, ids, current.comparison)),
+    ...current,
+  };
+}
+
+export type OpenedComparison = Awaited<ReturnType<typeof openComparison>>;

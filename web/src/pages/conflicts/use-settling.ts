@@ -1,0 +1,75 @@
+// Which difference is the current one, and the keys that settle it and move on.
+import { useState } from 'preact/hooks';
+import type { Hold } from '../../rules/keystrokes';
+import { useWindowEvent } from '../../ui/hooks';
+import { useShortcuts } from '../../ui/shortcuts';
+import { firstRow, groupOf, nextOpen, rewordings, type Difference } from './difference-list';
+import { wasAsked } from './differences';
+import type { Reconciling } from './reconciling';
+
+/** Only the first nine columns have a key. */
+export const MOST_KEYS = 9;
+
+/** A new one is made for each move, which the page then follows. `isPast`: the next open difference after `id` is meant. */
+export type Position = { id?: string; isPast?: boolean; isTyping?: boolean };
+
+export type Settling = ReturnType<typeof useSettling>;
+
+export function useSettling(view: Reconciling) {
+  const { differences, list, action } = view;
+  const [position, moveTo] = useState<Position>({});
+  const current = (!position.isPast && list.find(({ id }) => id === position.id)) || nextOpen(list, position.id);
+  const reworded = differences.own ? rewordings(list, differences.own) : [];
+  const pass = (difference?: Difference) => moveTo({ id: difference?.id, isPast: true });
+
+  function canTake(difference: Difference, candidate: string): boolean {
+    return groupOf(difference, candidate) !== undefined && wasAsked(firstRow(difference), candidate);
+  }
+
+  /** If the key that took them turns out to be typing, `hold` reverts the choice and the move. */
+  function take(taken: Difference[], candidate: string, hold?: Hold) {
+    const undo = view.pick(
+      taken.flatMap(({ groups }) => groups.flat()),
+      candidate,
+    );
+    pass(taken.at(-1));
+    if (!hold) return;
+    hold.cancel = () => {
+      undo();
+      moveTo({ id: current?.id });
+    };
+  }
+
+  function settle(difference: Difference, candidate: string, hold?: Hold) {
+    if (difference.kind !== 'pairing') return take([difference], candidate, hold);
+    const named = groupOf(difference, candidate)!;
+    const others = difference.groups.filter((group) => group !== named);
+    void action.run(() =>
+      view.pair(...others.map((group): [typeof group, typeof group] => [group, named])).then(() => moveTo({})),
+    );
+  }
+
+  const keepWording = (hold?: Hold) => take(reworded, differences.own!, hold);
+  const canType = (difference: Difference) => ['answer', 'wording', 'name'].includes(difference.kind);
+  const typeAnother = ({ id }: Difference) => moveTo({ id, isTyping: true });
+
+  const takers = differences.candidates
+    .slice(0, MOST_KEYS)
+    .map((candidate, at): [string, ((hold?: Hold) => void) | undefined] => [
+      String(at + 1),
+      current && canTake(current, candidate) ? (hold) => settle(current, candidate, hold) : undefined,
+    ]);
+  const guard = { isBusy: action.busy, standsAlone: true };
+  // A pairing goes to the server, so it cannot be reverted.
+  useShortcuts(Object.fromEntries(takers), { ...guard, kind: current?.kind === 'pairing' ? 'deferred' : 'instant' });
+  useShortcuts({ w: reworded.length > 0 ? keepWording : undefined }, { ...guard, kind: 'instant' });
+  // Deferred, or the field would take the rest of a word such as "other".
+  useShortcuts({ o: current && canType(current) ? () => typeAnother(current) : undefined }, guard);
+  useShortcuts({ n: () => pass(current) }, { kind: 'instant' });
+  useWindowEvent('keydown', (event) => {
+    if (!event.altKey || event.code !== 'KeyN' || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    pass(current);
+  });
+  return { position, current, reworded, moveTo, pass, canTake, canType, settle, keepWording, typeAnother };
+}
