@@ -84,6 +84,7 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   await click(page, 'Dismiss it');
   await page.getByText('1 dismissed').click();
   await sees(card(page, 'Dismissed'), 'Baker 2020');
+  await sees(page.locator('.places'), /^1$/);
   await audit(page, 'checks');
 
   await visit(page, 'Exports');

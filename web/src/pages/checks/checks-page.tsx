@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'preact/hooks';
 import { useChecks } from '../../components/checks/use-checks';
 import { useOverview } from '../../components/overview/use-overview';
 import { UpdateNote } from '../../components/versions/update-note';
@@ -8,6 +9,13 @@ export function ChecksPage() {
   const checks = useChecks();
   const overview = useOverview();
   const reload = () => Promise.all([checks.reload(), overview.reload()]);
+  // A command does not restart the complete overview, which gives the menu its count of problems.
+  const openCount = checks.value?.open;
+  const counted = useRef(openCount);
+  useEffect(() => {
+    if (counted.current !== undefined && counted.current !== openCount) void overview.reload();
+    counted.current = openCount;
+  }, [openCount]);
   return (
     <>
       <PageTitle title="Checks" isHidden />

@@ -14,7 +14,9 @@ export function FindingRow({ finding, subject, isNext }: Props) {
   const members = useMembers();
   const { accepted, analysisCount, formId, stageId } = finding;
   const stage = stages.find((each) => (formId ? each.formId === formId : each.id === stageId));
-  const isOneOfSeveral = stages.some((each) => (formId ? each.formId && each.formId !== formId : each !== stage));
+  const isOneOfSeveral = stages.some((each) =>
+    formId ? each.formId && each.formId !== formId : each.profileId && each !== stage,
+  );
   const label = labelOf(finding);
   return (
     <li class="problem">

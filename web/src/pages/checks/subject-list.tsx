@@ -3,6 +3,9 @@ import type { Finding } from '../../rules/finding-kinds';
 import type { Listed } from '../../rules/findings';
 import { FindingRow } from './finding-row';
 
+/** A longer name goes above its findings. */
+const LONGEST_BESIDE = 48;
+
 type Props = {
   title: string;
   isTitleHidden?: boolean;
@@ -19,7 +22,7 @@ export function SubjectList({ title, isTitleHidden, subjects, next }: Props) {
     <section>
       <h2 class={isTitleHidden ? 'visually-hidden' : undefined}>{title}</h2>
       {subjects.map((subject) => (
-        <div key={subject.id} class="subject">
+        <div key={subject.id} class={subject.name.length > LONGEST_BESIDE ? 'subject above' : 'subject'}>
           <h3>
             {subject.path ? <a href={link(subject.path)}>{subject.name}</a> : subject.name}{' '}
             {subject.note && <small>{subject.note}</small>}
