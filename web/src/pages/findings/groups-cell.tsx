@@ -4,7 +4,7 @@ import type { Sides } from './use-names';
 
 type Props = { row: Schemas['GradeRowView']; table: Schemas['GradeTableView']; sides: Sides };
 
-const LONGEST_BAR_PERCENT = 45;
+const LONGEST_BAR_PERCENT = 40;
 
 export function GroupsCell({ row, table, sides }: Props) {
   const entries = compares(table)
