@@ -36,10 +36,32 @@ static void read_batch(struct evd_call *call, const struct evd_finding_ids *find
     if (has_lead) evd_reader_fetch(call);
 }
 
+/* For the findings that are still open. */
+static void read_joint(struct evd_call *call, const struct evd_finding_ids *findings, size_t count,
+                       struct evd_dismissal *found) {
+    const struct evd_finding_acceptance **joint =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_finding_acceptance *, count);
+    bool is_wanted = false;
+    for (size_t i = 0; i < count; i++) {
+        if (found[i].acceptance != NULL || evd_uuid_is_nil(findings[i].joint_id)) continue;
+        want(call, findings[i].joint_id, &joint[i]);
+        is_wanted = true;
+    }
+    if (is_wanted) evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++) {
+        if (joint[i] == NULL) continue;
+        found[i].id = findings[i].joint_id;
+        found[i].acceptance = joint[i];
+    }
+}
+
 const struct evd_dismissal *evd_dismissals_read(struct evd_call *call, const struct evd_finding_ids *findings,
                                                 size_t count) {
     struct evd_dismissal *found = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_dismissal, count);
-    for (size_t at = 0; at < count; at += BATCH_FINDINGS)
-        read_batch(call, findings + at, count - at < BATCH_FINDINGS ? count - at : BATCH_FINDINGS, found + at);
+    for (size_t at = 0; at < count; at += BATCH_FINDINGS) {
+        const size_t batch_count = count - at < BATCH_FINDINGS ? count - at : BATCH_FINDINGS;
+        read_batch(call, findings + at, batch_count, found + at);
+        read_joint(call, findings + at, batch_count, found + at);
+    }
     return found;
 }

@@ -17,7 +17,8 @@ const struct evd_checklist_entry evd_checklist_kinds[] = {
 
 struct evd_checklist *evd_checklist_new(struct evd_arena *arena) {
     struct evd_checklist *checklist = EVD_NEW(arena, struct evd_checklist);
-    evd_uuid_map_init(&checklist->by_key, arena, EXPECTED_FINDINGS);
+    evd_uuid_map_init(&checklist->by_group, arena, EXPECTED_FINDINGS);
+    evd_uuid_map_init(&checklist->old_groups, arena, EXPECTED_FINDINGS);
     evd_uuid_map_init(&checklist->named, arena, EXPECTED_FINDINGS);
     return checklist;
 }
@@ -47,7 +48,7 @@ evd_uuid evd_checklist_fact(struct evd_text fact) {
     return digest;
 }
 
-static void add_case(struct evd_finding_ids *ids, const struct evd_checklist_case *observed) {
+static evd_uuid key_of(const struct evd_checklist_case *observed) {
     const evd_uuid *place = evd_uuid_is_nil(observed->analysis) ? &observed->form : &observed->analysis;
     const struct evd_text parts[] = {evd_text_from(evd_checklist_kinds[observed->kind].name),
                                      evd_text_from(observed->cause == NULL ? "" : observed->cause),
@@ -56,8 +57,21 @@ static void add_case(struct evd_finding_ids *ids, const struct evd_checklist_cas
                                      evd_uuid_part(&observed->study),
                                      evd_uuid_part(&observed->subjects),
                                      evd_uuid_part(&observed->facts)};
-    evd_checklist_add_id(&ids->key, evd_uuid_derive("findingKey", parts, sizeof parts / sizeof *parts));
-    evd_checklist_add_id(&ids->old_id, evd_old_case_digest(observed, false));
+    return evd_uuid_derive("findingKey", parts, sizeof parts / sizeof *parts);
+}
+
+/* The same for all cases of one finding. */
+static evd_uuid group_of(struct evd_checklist_case observed) {
+    if (evd_checklist_kinds[observed.kind].is_grouped) {
+        observed.study = observed.facts = evd_uuid_nil();
+        if (!evd_uuid_is_nil(observed.likeness)) observed.subjects = observed.likeness;
+    }
+    return key_of(&observed);
+}
+
+static void add_case(struct evd_finding_ids *ids, const struct evd_checklist_case *observed) {
+    evd_checklist_add_id(&ids->key, key_of(observed));
+    evd_old_id_add(&ids->old_id, observed);
 }
 
 static struct evd_text kept(struct evd_text text, struct evd_arena *arena) {
@@ -67,11 +81,11 @@ static struct evd_text kept(struct evd_text text, struct evd_arena *arena) {
 
 static struct evd_checklist_finding *finding_of(struct evd_checklist *checklist,
                                                 const struct evd_checklist_case *observed) {
-    struct evd_arena *arena = checklist->by_key.arena;
+    struct evd_arena *arena = checklist->by_group.arena;
     struct evd_checklist_finding **findings = checklist->findings[observed->kind];
     size_t *count = &checklist->counts[observed->kind];
-    evd_uuid group = evd_old_case_digest(observed, evd_checklist_kinds[observed->kind].is_grouped);
-    struct evd_checklist_finding *finding = evd_uuid_map_get(&checklist->by_key, group);
+    const evd_uuid group = group_of(*observed);
+    struct evd_checklist_finding *finding = evd_uuid_map_get(&checklist->by_group, group);
     if (finding != NULL) return finding;
     if (*count > EVD_MOST_FINDINGS_OF_KIND) return findings[EVD_MOST_FINDINGS_OF_KIND];
     finding = findings[(*count)++] = EVD_NEW(arena, struct evd_checklist_finding);
@@ -90,7 +104,7 @@ static struct evd_checklist_finding *finding_of(struct evd_checklist *checklist,
     finding->heading = kept(observed->heading, arena);
     finding->fact = kept(observed->fact, arena);
     finding->outcome = kept(observed->outcome, arena);
-    evd_uuid_map_put(&checklist->by_key, group, finding);
+    evd_uuid_map_put(&checklist->by_group, group, finding);
     return finding;
 }
 
@@ -142,6 +156,10 @@ void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_cas
         observed.detail = (struct evd_text){whole, heading.size_bytes + 2 + explanation.size_bytes};
     }
     struct evd_checklist_finding *finding = finding_of(checklist, &observed);
+    if (finding != checklist->findings[observed.kind][EVD_MOST_FINDINGS_OF_KIND]) {
+        const evd_uuid *old_group = evd_old_groups_add(&checklist->old_groups, &observed);
+        finding->old_group = evd_uuid_is_nil(finding->ids.key) || finding->old_group == old_group ? old_group : NULL;
+    }
     add_case(&finding->ids, &observed);
     if (evd_uuid_is_nil(observed.study) || evd_uuid_equal(observed.study, finding->last_study)) return;
     finding->last_study = observed.study;
@@ -150,20 +168,12 @@ void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_cas
     evd_uuid_map_put(&checklist->named, observed.study, finding);
 }
 
-/* Findings with one key each take in their old id, because their order would pass a dismissal from one to another. */
 void evd_checklist_finish(struct evd_checklist *checklist) {
-    struct evd_uuid_map firsts;
-    evd_uuid_map_init(&firsts, checklist->by_key.arena, EXPECTED_FINDINGS);
     for (size_t kind = 0; kind < EVD_CHECKLIST_KINDS; kind++)
         for (size_t i = 0; i < checklist->counts[kind]; i++) {
-            struct evd_finding_ids *ids = &checklist->findings[kind][i]->ids;
-            struct evd_finding_ids *first = evd_uuid_map_get(&firsts, ids->key);
-            if (first == NULL) {
-                evd_uuid_map_put(&firsts, ids->key, ids);
-                continue;
-            }
-            if (evd_uuid_equal(first->key, ids->key)) evd_checklist_add_id(&first->key, first->old_id);
-            evd_checklist_add_id(&ids->key, ids->old_id);
+            struct evd_checklist_finding *finding = checklist->findings[kind][i];
+            if (finding->old_group != NULL && !evd_uuid_equal(*finding->old_group, finding->ids.old_id))
+                finding->ids.joint_id = *finding->old_group;
         }
 }
 

@@ -4,7 +4,8 @@
 
 #include <string.h>
 
-evd_uuid evd_old_case_digest(const struct evd_checklist_case *observed, bool is_of_group) {
+/* With `is_of_group`, without the case's study and facts. */
+static evd_uuid digest_of(const struct evd_checklist_case *observed, bool is_of_group) {
     struct evd_text detail = observed->old_detail.size_bytes > 0 ? observed->old_detail : observed->detail;
     detail = observed->is_detail_by_role || detail.size_bytes == 0 ? EVD_TEXT("")
                                                                    : evd_text_cut(detail, EVD_FINDING_DETAIL_BYTES);
@@ -13,6 +14,19 @@ evd_uuid evd_old_case_digest(const struct evd_checklist_case *observed, bool is_
     const struct evd_text parts[] = {evd_uuid_part(&observed->stage), evd_uuid_part(place), detail,
                                      evd_uuid_part(&observed->study), evd_uuid_part(facts)};
     return evd_uuid_derive(evd_checklist_kinds[observed->kind].name, parts, is_of_group ? 3 : 5);
+}
+
+void evd_old_id_add(evd_uuid *old_id, const struct evd_checklist_case *observed) {
+    evd_checklist_add_id(old_id, digest_of(observed, false));
+}
+
+const evd_uuid *evd_old_groups_add(struct evd_uuid_map *groups, const struct evd_checklist_case *observed) {
+    if (!evd_checklist_kinds[observed->kind].is_grouped) return NULL;
+    const evd_uuid group = digest_of(observed, true);
+    evd_uuid *old_id = evd_uuid_map_get(groups, group);
+    if (old_id == NULL) evd_uuid_map_put(groups, group, old_id = EVD_NEW(groups->arena, evd_uuid));
+    evd_old_id_add(old_id, observed);
+    return old_id;
 }
 
 static struct evd_text old_comparator(const char *name, struct evd_arena *arena) {

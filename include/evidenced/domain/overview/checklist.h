@@ -4,6 +4,9 @@
  * A finding's *key* is a digest of its cases, in any order: of their kind, their cause, the ids of their subjects, and
  * the numbers whose change should reopen it. A dismissal stores the key, so it ends when one of those changes, and
  * outlasts every rename and rewording. So put no name and no sentence into a case's `cause`, `subjects` or `facts`.
+ *
+ * The cases of a grouped kind are one finding if they have the same cause, stage, form or analysis, and subjects. So
+ * those must determine the detail. Other cases are one finding only if they have the same key.
  */
 #ifndef EVIDENCED_DOMAIN_OVERVIEW_CHECKLIST_H
 #define EVIDENCED_DOMAIN_OVERVIEW_CHECKLIST_H
@@ -35,9 +38,11 @@ extern const struct evd_checklist_entry evd_checklist_kinds[EVD_CHECKLIST_KINDS]
 struct evd_checklist_case {
     enum evd_checklist_kind kind;
     evd_uuid stage, form, analysis, study;
-    const char *cause;       /* static: a code that tells the findings of one kind apart */
-    evd_uuid subjects;       /* a digest of the ids and numbers behind what the detail names */
-    evd_uuid facts;          /* a digest of whatever else it rests on */
+    const char *cause; /* static: a code that tells the findings of one kind apart */
+    evd_uuid subjects; /* a digest of the ids and numbers behind what the detail names */
+    evd_uuid facts;    /* a digest of whatever else it rests on */
+    evd_uuid
+        likeness; /* groups it instead of `subjects`, where each study has its own: a digest of codes and typed names */
     struct evd_text heading; /* such as an analysis's name; the finding's detail is "HEADING: DETAIL" */
     struct evd_text detail;
     struct evd_text fact;    /* the detail without heading and advice, where that is shorter or clearer */
@@ -51,11 +56,13 @@ struct evd_checklist_case {
 
 struct evd_finding_ids {
     evd_uuid key, old_id;
+    evd_uuid joint_id; /* the old id of a finding that also held other cases, or nil */
 };
 
 struct evd_checklist_finding {
     struct evd_finding_ids ids;
     evd_uuid stage, form, analysis, waits_for;
+    const evd_uuid *old_group; /* the old id of the group that held all its cases, or NULL */
     const char *cause;
     struct evd_text detail, heading, fact, outcome;
     int64_t study_count;
@@ -73,21 +80,18 @@ struct evd_checklist {
     struct evd_recorded_cases *recording; /* while it is not NULL, cases go there instead */
     struct evd_checklist_finding *findings[EVD_CHECKLIST_KINDS][EVD_MOST_FINDINGS_OF_KIND + 1];
     size_t counts[EVD_CHECKLIST_KINDS];
-    struct evd_uuid_map by_key;
+    struct evd_uuid_map by_group, old_groups;
     struct evd_uuid_map named; /* has a value for each study in any `studies` */
 };
 
 struct evd_checklist *evd_checklist_new(struct evd_arena *arena);
 
-/**
- * Copies what it keeps. The cases of a grouped kind that read the same are one finding. Consecutive cases of a finding
- * that have one study count it once.
- */
+/** Copies what it keeps. Consecutive cases of a finding that have one study count it once. */
 void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_case observed);
 
 void evd_checklist_add_recorded(struct evd_checklist *checklist, const struct evd_recorded_cases *cases);
 
-/** After the last case. Makes the keys distinct, so that no dismissal covers two findings. */
+/** After the last case. Completes the findings' ids. */
 void evd_checklist_finish(struct evd_checklist *checklist);
 
 /** Add to a digest of facts, which starts as nil. The order does not matter. */

@@ -1,4 +1,5 @@
 #include "evidenced/base/array.h"
+#include "evidenced/records/keys.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/conversion/candidates.h"
 
@@ -6,8 +7,11 @@
 #include <math.h>
 #include <stdlib.h>
 
-static struct evd_obstacle obstacle(enum evd_unpooled reason, struct evd_text detail) {
-    return (struct evd_obstacle){.reason = reason, .detail = detail};
+/* Within an analysis, the reason, `code` and `variant` determine the detail. */
+static struct evd_obstacle obstacle(enum evd_unpooled reason, const char *code, uint64_t variant,
+                                    struct evd_text detail) {
+    const evd_uuid subjects = evd_made_id(code, evd_uuid_nil(), evd_uuid_nil(), variant);
+    return (struct evd_obstacle){.reason = reason, .detail = detail, .subjects = subjects};
 }
 
 static struct evd_obstacle plain(enum evd_unpooled reason) {
@@ -15,7 +19,7 @@ static struct evd_obstacle plain(enum evd_unpooled reason) {
 }
 
 static struct evd_obstacle unusable(enum evd_omission_reason reason) {
-    return obstacle(EVD_UNPOOLED_UNUSABLE, evd_text_from(evd_omission_sentence(reason)));
+    return obstacle(EVD_UNPOOLED_UNUSABLE, "omitted", reason, evd_text_from(evd_omission_sentence(reason)));
 }
 
 static struct evd_obstacle naming(enum evd_unpooled reason, struct evd_term name, struct evd_arena *arena) {
@@ -68,19 +72,21 @@ static struct evd_obstacle check_kind(struct evd_candidate *candidate, const str
                              ? rules->measure
                              : evd_conversion_source(result, rules);
     if (candidate->measure != NULL) return plain(EVD_POOLED);
-    return suits ? plain(EVD_UNPOOLED_CASE_CONTROL)
-                 : obstacle(EVD_UNPOOLED_OTHER_MEASURE, evd_study_result_kind(result, rules->arena));
+    if (suits) return plain(EVD_UNPOOLED_CASE_CONTROL);
+    return obstacle(EVD_UNPOOLED_OTHER_MEASURE, result->estimate_flag == NULL ? "type" : result->estimate_flag,
+                    (uint64_t)result->type << 32 | (uint64_t)result->estimate_type,
+                    evd_study_result_kind(result, rules->arena));
 }
 
 static struct evd_obstacle check_score(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_study_result *result = candidate->first;
     if (rules->measure->change_scores == EVD_CHANGES_APART && !evd_candidate_may_become_change(candidate, rules) &&
         (result->score == EVD_SCORE_CHANGE) != (rules->definition->score.value == EVD_SCORE_CHANGE))
-        return obstacle(EVD_UNPOOLED_OTHER_SCORE,
+        return obstacle(EVD_UNPOOLED_OTHER_SCORE, "score", 0,
                         evd_text_print(rules->arena, "%s cannot mix final scores with changes from baseline.",
                                        rules->measure->is_standardised ? "An SMD" : "A mean"));
     if (rules->measure->change_scores == EVD_CHANGES_REFUSED && result->score == EVD_SCORE_CHANGE)
-        return obstacle(EVD_UNPOOLED_OTHER_SCORE,
+        return obstacle(EVD_UNPOOLED_OTHER_SCORE, "score", 0,
                         evd_text_print(rules->arena, "A %s cannot use changes from baseline.", rules->measure->name));
     return plain(result->is_crossover && compares_arms(candidate) ? EVD_UNPOOLED_CROSSOVER : EVD_POOLED);
 }
@@ -93,7 +99,8 @@ static struct evd_obstacle check_members(struct evd_candidate *candidate, const 
         const struct evd_study_result *result = (*link)->result;
         if ((*link)->reason != EVD_NOT_OMITTED) {
             const struct evd_text refusal = (*link)->refusal;
-            lack = refusal.size_bytes > 0 ? obstacle(EVD_UNPOOLED_UNUSABLE, refusal) : unusable(result->reason);
+            lack = refusal.size_bytes > 0 ? (struct evd_obstacle){.reason = EVD_UNPOOLED_UNUSABLE, .detail = refusal}
+                                          : unusable(result->reason);
             *link = (*link)->next;
             continue;
         }
@@ -263,7 +270,7 @@ static struct evd_obstacle align_scale(struct evd_candidate *candidate, const st
     candidate->data.is_reversed = better != wanted_direction(candidate, rules);
     if (!candidate->data.is_reversed || may_reverse(rules->measure, is_other_scale)) return plain(EVD_POOLED);
     return obstacle(
-        EVD_UNPOOLED_OTHER_DIRECTION,
+        EVD_UNPOOLED_OTHER_DIRECTION, "direction", is_other_scale,
         is_other_scale
             ? evd_text_print(rules->arena,
                              "A %s cannot be reversed. Use an SMD, or subgroups by scale with only subtotals.",
@@ -316,7 +323,7 @@ static struct evd_obstacle align_direction(struct evd_candidate *candidate, cons
 static struct evd_obstacle check_effect(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_meta_row row = {.data = candidate->data};
     if (evd_meta_row_effect(&row, rules->measure->id).estimability != EVD_META_UNUSABLE) return plain(EVD_POOLED);
-    return obstacle(EVD_UNPOOLED_UNUSABLE,
+    return obstacle(EVD_UNPOOLED_UNUSABLE, "noError", 0,
                     EVD_TEXT("Its numbers give no standard error, as with SDs of 0 or too few participants."));
 }
 

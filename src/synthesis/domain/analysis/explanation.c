@@ -1,5 +1,6 @@
 /* What a result says about a study that it lacks, wholly or in part. */
 #include "evidenced/domain/overview/checklist.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "synthesis/domain/analysis/candidate.h"
 
@@ -62,6 +63,24 @@ struct evd_text evd_obstacle_sentence(struct evd_obstacle obstacle, struct evd_a
     return text.bytes[text.size_bytes - 1] == '.' ? text : evd_names_join(text, "", EVD_TEXT("."), arena);
 }
 
+static void append(struct evd_analysis_study *study, struct evd_text sentence, struct evd_arena *arena) {
+    struct evd_text said = study->explanation;
+    for (size_t at = 0; at + sentence.size_bytes <= said.size_bytes; at++)
+        if (memcmp(said.bytes + at, sentence.bytes, sentence.size_bytes) == 0) return;
+    study->explanation = evd_names_join(said, " ", sentence, arena);
+}
+
+/* Studies share a finding if they get the same codes and values, in the same order. */
+static void add_likeness(struct evd_analysis_study *study, const char *code, uint64_t variant, evd_uuid values) {
+    study->likeness = evd_made_id(code, study->likeness, values, variant);
+}
+
+/* A detail that has neither names nor subjects is this study's own. */
+static evd_uuid values_of(struct evd_obstacle obstacle, evd_uuid study) {
+    if (obstacle.name_count > 0) return evd_checklist_fact(obstacle.detail);
+    return obstacle.detail.size_bytes > 0 && evd_uuid_is_nil(obstacle.subjects) ? study : obstacle.subjects;
+}
+
 static void add_cause(struct evd_analysis_study *study, const char *cause) {
     if (study->cause == NULL) study->cause = cause;
     evd_checklist_add_fact(&study->subjects, evd_text_from(cause));
@@ -69,7 +88,8 @@ static void add_cause(struct evd_analysis_study *study, const char *cause) {
 
 void evd_analysis_study_explain(struct evd_analysis_study *study, struct evd_obstacle obstacle,
                                 struct evd_arena *arena) {
-    evd_analysis_study_note(study, evd_obstacle_sentence(obstacle, arena), arena);
+    append(study, evd_obstacle_sentence(obstacle, arena), arena);
+    add_likeness(study, "obstacle", obstacle.reason, values_of(obstacle, study->id));
     add_cause(study, reasons[obstacle.reason].code);
     for (size_t i = 0; i < obstacle.name_count && study->obstacles.count < MOST_NAMES; i++) {
         const struct evd_analysis_obstacle added = {.reason = evd_text_from(reasons[obstacle.reason].code),
@@ -88,23 +108,22 @@ void evd_analysis_study_explain(struct evd_analysis_study *study, struct evd_obs
 void evd_analysis_study_omit(struct evd_analysis_study *study, struct evd_obstacle obstacle, struct evd_arena *arena) {
     study->explanation = (struct evd_text){0};
     study->cause = NULL;
-    study->subjects = evd_uuid_nil();
+    study->subjects = study->likeness = evd_uuid_nil();
     evd_analysis_study_explain(study, obstacle, arena);
     study->reason = evd_text_from(reasons[obstacle.reason].code);
     study->is_finding = reasons[obstacle.reason].is_finding;
 }
 
 void evd_analysis_study_note(struct evd_analysis_study *study, struct evd_text sentence, struct evd_arena *arena) {
-    struct evd_text said = study->explanation;
     if (sentence.size_bytes == 0) return;
-    for (size_t at = 0; at + sentence.size_bytes <= said.size_bytes; at++)
-        if (memcmp(said.bytes + at, sentence.bytes, sentence.size_bytes) == 0) return;
-    study->explanation = evd_names_join(said, " ", sentence, arena);
+    append(study, sentence, arena);
+    add_likeness(study, "note", 0, study->id);
 }
 
 void evd_analysis_study_warn(struct evd_analysis_study *study, const char *cause, evd_uuid subject, const char *lead,
                              struct evd_text detail, struct evd_arena *arena) {
-    evd_analysis_study_note(study, evd_text_print(arena, "%s " EVD_TEXT_FMT ".", lead, EVD_TEXT_ARG(detail)), arena);
+    add_likeness(study, cause, 0, evd_checklist_fact(detail));
+    append(study, evd_text_print(arena, "%s " EVD_TEXT_FMT ".", lead, EVD_TEXT_ARG(detail)), arena);
     add_cause(study, cause);
     evd_checklist_add_id(&study->subjects, subject);
     study->is_finding = true;

@@ -29,6 +29,7 @@ struct evd_obstacle evd_namesake_obstacle(const struct evd_analysis_rules *rules
             if (sorted.is_ignored || !are_namesakes(rules, sorted.term, rules->named_outcomes[i])) continue;
             return (struct evd_obstacle){
                 .reason = EVD_UNPOOLED_OTHER_OUTCOME,
+                .subjects = sorted.term.key,
                 .detail = evd_text_print(
                     rules->arena,
                     "Reports “" EVD_TEXT_FMT

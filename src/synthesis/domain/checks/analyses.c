@@ -42,6 +42,7 @@ static void check_result(struct evd_checks *checks, size_t at, const struct evd_
                                              .study = study->id,
                                              .cause = study->cause,
                                              .subjects = study->subjects,
+                                             .likeness = study->likeness,
                                              .detail = study->explanation});
     }
     evd_other_forms_check(checks, at, name, result);
@@ -54,8 +55,8 @@ static void check_names(struct evd_checks *checks, const struct evd_analysis_res
     for (size_t i = 0; i < result->unclear_names.count; i++) {
         const struct evd_unclear_name *each = &result->unclear_names.items[i];
         const bool is_of_study = !evd_uuid_is_nil(each->study);
-        /* Only what reads the same is a repeat: two typed names can have the same subjects. */
-        evd_uuid key = evd_checklist_fact(each->text);
+        evd_uuid key = evd_checklist_fact(evd_text_from(each->cause));
+        evd_checklist_add_id(&key, each->subjects);
         evd_checklist_add_id(&key, is_of_study ? each->study : analysis->id);
         if (evd_uuid_map_get(seen, key) != NULL) continue;
         evd_uuid_map_put(seen, key, seen);
@@ -64,6 +65,7 @@ static void check_names(struct evd_checks *checks, const struct evd_analysis_res
                                          .study = each->study,
                                          .cause = each->cause,
                                          .subjects = each->subjects,
+                                         .likeness = each->likeness,
                                          .detail = each->text});
     }
 }

@@ -50,6 +50,7 @@ static void check_names(const struct evd_study_checks *studies, evd_uuid study, 
             struct evd_checklist_case observed = {
                 .kind = EVD_CHECKLIST_SAME_NAME,
                 .cause = cause,
+                .likeness = name.key,
                 .study = study,
                 .detail = evd_text_print(studies->checks->scratch, "Two members named “" EVD_TEXT_FMT "” both %s.",
                                          EVD_TEXT_ARG(name.text), work)};

@@ -18,14 +18,21 @@ struct search {
     struct evd_arena *arena;
 };
 
-static void add(const struct search *search, evd_uuid study, const char *cause, evd_uuid subjects,
-                struct evd_text text) {
+/* `names` are the typed names that `text` quotes. Studies that have the same ones share the finding. */
+static void add_named(const struct search *search, evd_uuid study, const char *cause, evd_uuid subjects,
+                      struct evd_text names, struct evd_text text) {
     struct evd_analysis_result *view = search->view;
+    const evd_uuid likeness = names.size_bytes == 0 ? evd_uuid_nil() : evd_checklist_fact(names);
     if (view->unclear_names.count == 0)
         view->unclear_names.items = EVD_NEW_ARRAY(search->arena, struct evd_unclear_name, MOST_NAMES);
     if (view->unclear_names.count < MOST_NAMES)
-        view->unclear_names.items[view->unclear_names.count++] =
-            (struct evd_unclear_name){.study = study, .text = text, .cause = cause, .subjects = subjects};
+        view->unclear_names.items[view->unclear_names.count++] = (struct evd_unclear_name){
+            .study = study, .text = text, .cause = cause, .subjects = subjects, .likeness = likeness};
+}
+
+static void add(const struct search *search, evd_uuid study, const char *cause, evd_uuid subjects,
+                struct evd_text text) {
+    add_named(search, study, cause, subjects, EVD_TEXT(""), text);
 }
 
 static evd_uuid both(evd_uuid a, evd_uuid b) {
@@ -73,11 +80,12 @@ static void check_control(const struct search *search, const struct evd_study_da
     if (control == NULL || !evd_uuid_is_nil(evd_study_arm_assignment(&search->rules->arms, study->id, control)->study))
         return;
     evd_name_list_add(opposed, study->label, search->arena);
-    add(search, study->id, "opposedControl", control->identity.key,
-        evd_text_print(search->arena,
-                       "Its control, " QUOTED ", is grouped opposite the controls of the other studies. If that is "
-                       "wrong, add exceptions for this study where the arms are grouped.",
-                       EVD_TEXT_ARG(control->name.name)));
+    add_named(search, study->id, "opposedControl", control->identity.key, control->name.name,
+              evd_text_print(search->arena,
+                             "Its control, " QUOTED
+                             ", is grouped opposite the controls of the other studies. If that is "
+                             "wrong, add exceptions for this study where the arms are grouped.",
+                             EVD_TEXT_ARG(control->name.name)));
 }
 
 static void check_renamed_arms(const struct search *search, const struct evd_study_data *study) {
@@ -89,11 +97,12 @@ static void check_renamed_arms(const struct search *search, const struct evd_stu
         if (own == NULL || named == NULL || !evd_uuid_is_nil(own->key) ||
             evd_text_equal(own->intervention, named->intervention))
             continue;
-        add(search, study->id, "renamedArm", arm->identity.key,
-            evd_text_print(search->arena,
-                           "The arm " QUOTED " keeps the intervention that it had as " QUOTED
-                           ", although its new name has another. Check it where the arms are grouped.",
-                           EVD_TEXT_ARG(arm->name.name), EVD_TEXT_ARG(own->arm)));
+        add_named(search, study->id, "renamedArm", arm->identity.key,
+                  evd_names_join(arm->name.name, "\n", own->arm, search->arena),
+                  evd_text_print(search->arena,
+                                 "The arm " QUOTED " keeps the intervention that it had as " QUOTED
+                                 ", although its new name has another. Check it where the arms are grouped.",
+                                 EVD_TEXT_ARG(arm->name.name), EVD_TEXT_ARG(own->arm)));
     }
 }
 
@@ -123,11 +132,12 @@ static void check_everybody(const struct search *search, const struct evd_study_
         if (!evd_subgroup_means_everybody(name) || !evd_term_is_empty(evd_analysis_participants(search->rules, each)) ||
             !may_be_part(search, study, each, name))
             continue;
-        add(search, study->id, "readAsEverybody", evd_name_key(name, search->arena),
-            evd_text_print(search->arena,
-                           QUOTED " is read as everybody, but the other subgroups do not add up to it. If it is a "
-                                  "subgroup, list it in the analysis.",
-                           EVD_TEXT_ARG(name)));
+        add_named(search, study->id, "readAsEverybody", evd_name_key(name, search->arena), name,
+                  evd_text_print(search->arena,
+                                 QUOTED
+                                 " is read as everybody, but the other subgroups do not add up to it. If it is a "
+                                 "subgroup, list it in the analysis.",
+                                 EVD_TEXT_ARG(name)));
         return;
     }
 }
@@ -143,11 +153,12 @@ static void check_baseline(const struct search *search, const struct evd_study_d
         found = each;
     }
     if (found == NULL) return;
-    add(search, study->id, "readAsBaseline", both(found->outcome.key, found->time.key),
-        evd_text_print(search->arena,
-                       "Reports " QUOTED " only at " QUOTED
-                       ", which is read as a baseline. If it is a result, add that time to the analysis.",
-                       EVD_TEXT_ARG(found->outcome.name), EVD_TEXT_ARG(found->time.name)));
+    add_named(search, study->id, "readAsBaseline", both(found->outcome.key, found->time.key),
+              evd_names_join(found->outcome.name, "\n", found->time.name, search->arena),
+              evd_text_print(search->arena,
+                             "Reports " QUOTED " only at " QUOTED
+                             ", which is read as a baseline. If it is a result, add that time to the analysis.",
+                             EVD_TEXT_ARG(found->outcome.name), EVD_TEXT_ARG(found->time.name)));
 }
 
 /* Descriptions. */
@@ -290,8 +301,10 @@ static bool names_nothing(const struct search *search, const struct evd_study_da
 }
 
 static evd_uuid judged_key(const struct evd_appraised_result *row) {
-    return row->outcome_count == 0 ? evd_checklist_fact(row->name)
-                                   : both(row->outcomes[0].id, evd_checklist_fact(row->outcomes[0].rest));
+    evd_uuid key = row->outcome_count == 0 ? evd_checklist_fact(row->name) : evd_uuid_nil();
+    for (size_t i = 0; i < row->outcome_count; i++)
+        evd_checklist_add_id(&key, both(row->outcomes[i].id, evd_checklist_fact(row->outcomes[i].rest)));
+    return key;
 }
 
 static void check_judgements(const struct search *search, const struct evd_form_data *bias_form,
@@ -307,13 +320,15 @@ static void check_judgements(const struct search *search, const struct evd_form_
                         !evd_risk_of(search->rules, bias_form, study->id, (struct evd_candidates){0}).is_appraised);
         evd_arena_rewind(search->arena, mark);
         if (is_lost)
-            add(search, study->id, "judgementOfNothing", judged_key(row),
-                evd_text_print(search->arena,
-                               "The judgement for " QUOTED " names none of this study's results. Correct its name, or "
-                               "tick it among the judgements when you edit the analysis.",
-                               EVD_TEXT_ARG(row->name)));
+            add_named(search, study->id, "judgementOfNothing", judged_key(row), row->name,
+                      evd_text_print(search->arena,
+                                     "The judgement for " QUOTED
+                                     " names none of this study's results. Correct its name, or "
+                                     "tick it among the judgements when you edit the analysis.",
+                                     EVD_TEXT_ARG(row->name)));
         else if (is_own && row->is_doubtful)
-            add(search, study->id, "doubtfulJudgement", judged_key(row),
+            add_named(
+                search, study->id, "doubtfulJudgement", judged_key(row), row->name,
                 evd_text_print(search->arena,
                                "The judgement that is read as " QUOTED
                                " was typed under a name that two outcomes have had. Check that it is of this one.",
@@ -326,7 +341,7 @@ static void check_judgements(const struct search *search, const struct evd_form_
 static void check_exclusion(const struct search *search, evd_uuid study, const struct evd_study_exclusion *exclusion) {
     assert(exclusion != NULL);
     if (exclusion->is_own) return;
-    add(search, study, "exclusionOfAnother", study,
+    add(search, study, "exclusionOfAnother", evd_uuid_nil(),
         EVD_TEXT("Is left out, because it was linked or merged with a report that this analysis leaves out. If that is "
                  "wrong, put it back."));
 }
@@ -352,7 +367,8 @@ static void check_plan(const struct search *search, struct evd_doubtful_names do
         const struct evd_term meant = {each->meant->label, each->meant->id};
         if (is_own ||
             (evd_uuid_is_nil(each->analysis) && evd_analysis_has_outcome(search->rules, evd_uuid_nil(), meant)))
-            add(search, evd_uuid_nil(), "doubtfulName", both(meant.key, each->analysis),
+            add(search, evd_uuid_nil(), "doubtfulName",
+                both(both(meant.key, each->analysis), evd_checklist_fact(each->name)),
                 evd_text_print(search->arena,
                                "%s was saved with the name " QUOTED
                                ", which has had two meanings. It is read as " QUOTED ". Check that, and save it again.",

@@ -239,11 +239,8 @@ static struct evd_acceptance_view *show_acceptance(const struct evd_finding_acce
  * Each finding comes with its old id, and gets the id by which a request dismisses or reopens it. In a project from an
  * earlier release an open finding keeps the old id, because a program may have stored it.
  */
-static void read_acceptances(struct evd_call *call, struct evd_review_checks *view) {
+static void read_acceptances(struct evd_call *call, const struct evd_finding_ids *ids, struct evd_review_checks *view) {
     if (view->findings.count == 0) return;
-    struct evd_finding_ids *ids = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_finding_ids, view->findings.count);
-    for (size_t i = 0; i < view->findings.count; i++)
-        ids[i] = (struct evd_finding_ids){.key = view->findings.items[i].key, .old_id = view->findings.items[i].id};
     const struct evd_project *project;
     EVD_WANT(call, PROJECT, call->ids.project, &project);
     const struct evd_dismissal *dismissals = evd_dismissals_read(call, ids, view->findings.count); /* fetches both */
@@ -307,10 +304,13 @@ struct evd_review_checks evd_report_findings(struct evd_call *call, const struct
     struct evd_review_checks view = {.as_of = cut_ms > call->now_ms ? cut_ms : call->now_ms,
                                      .findings.items =
                                          EVD_NEW_ARRAY(evd_call_arena(call), struct evd_review_finding, count)};
+    struct evd_finding_ids *ids = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_finding_ids, count);
     for (size_t kind = 0; kind < EVD_CHECKLIST_KINDS; kind++)
-        for (size_t i = 0; i < checklist->counts[kind]; i++)
+        for (size_t i = 0; i < checklist->counts[kind]; i++) {
+            ids[view.findings.count] = checklist->findings[kind][i]->ids;
             view.findings.items[view.findings.count++] =
                 show_finding(&shown, &evd_checklist_kinds[kind], checklist->findings[kind][i], evd_call_arena(call));
-    read_acceptances(call, &view);
+        }
+    read_acceptances(call, ids, &view);
     return view;
 }

@@ -78,7 +78,6 @@ void evd_check_model_runs(struct evd_call *call, const struct evd_workflow *work
     const struct evd_model_run *const *runs;
     const size_t count = evd_model_runs_read(call, &runs);
     for (size_t i = 0; i < count; i++) {
-        /* Cases that read the same would be one finding, so the detail numbers the run. */
         const struct evd_text detail = evd_text_print(
             evd_call_arena(call), "Run %zu: " EVD_TEXT_FMT " would keep them.", i + 1, EVD_TEXT_ARG(runs[i]->model));
         struct checking checking = {.checks = checks,

@@ -123,22 +123,46 @@ START_TEST(no_word_is_part_of_a_key) {
 }
 END_TEST
 
-/* That of one of two findings that differ only in their words. */
-static evd_uuid key_at(const char *first, const char *second, size_t at) {
+/* Two studies in one analysis, which a case each names. */
+static const struct evd_checklist *checklist_of(struct evd_checklist_case first, struct evd_checklist_case second) {
     struct evd_checklist *checklist = evd_checklist_new(&arena);
-    evd_checklist_add(checklist,
-                      (struct evd_checklist_case){.kind = EVD_CHECKLIST_LEFT_OUT, .detail = evd_text_from(first)});
-    evd_checklist_add(checklist,
-                      (struct evd_checklist_case){.kind = EVD_CHECKLIST_LEFT_OUT, .detail = evd_text_from(second)});
+    first.kind = second.kind = EVD_CHECKLIST_ANALYSIS;
+    first.study = (evd_uuid){{1}};
+    second.study = (evd_uuid){{2}};
+    evd_checklist_add(checklist, first);
+    evd_checklist_add(checklist, second);
     evd_checklist_finish(checklist);
-    return checklist->findings[EVD_CHECKLIST_LEFT_OUT][at]->ids.key;
+    return checklist;
 }
 
-START_TEST(two_findings_never_share_a_key) {
+START_TEST(records_group_the_cases_and_words_do_not) {
+    const struct evd_checklist_case arm = {.cause = "arm", .detail = EVD_TEXT("A.")},
+                                    reworded = {.cause = "arm", .detail = EVD_TEXT("B.")},
+                                    time = {.cause = "time", .detail = EVD_TEXT("A.")},
+                                    own = {.subjects = {{3}}, .likeness = {{9}}},
+                                    alike = {.subjects = {{4}}, .likeness = {{9}}},
+                                    unlike = {.subjects = {{3}}, .likeness = {{8}}};
     begin();
-    ck_assert(!evd_uuid_equal(key_at("A", "B", 0), key_at("A", "B", 1)));
-    ck_assert(evd_uuid_equal(key_at("A", "B", 0), key_at("B", "A", 1)));
-    ck_assert(!evd_uuid_equal(key_at("A", "B", 0), key_at("B", "C", 0)));
+    ck_assert_uint_eq(checklist_of(arm, reworded)->counts[EVD_CHECKLIST_ANALYSIS], 1);
+    ck_assert_uint_eq(checklist_of(arm, time)->counts[EVD_CHECKLIST_ANALYSIS], 2);
+    ck_assert_uint_eq(checklist_of(own, alike)->counts[EVD_CHECKLIST_ANALYSIS], 1);
+    ck_assert_uint_eq(checklist_of(own, unlike)->counts[EVD_CHECKLIST_ANALYSIS], 2);
+    ck_assert(evd_uuid_equal(checklist_of(arm, reworded)->findings[EVD_CHECKLIST_ANALYSIS][0]->ids.key,
+                             checklist_of(arm, arm)->findings[EVD_CHECKLIST_ANALYSIS][0]->ids.key));
+    end();
+}
+END_TEST
+
+START_TEST(the_parts_of_a_released_finding_keep_its_id) {
+    const struct evd_checklist_case arm = {.cause = "arm", .detail = EVD_TEXT("A.")},
+                                    time = {.cause = "time", .detail = EVD_TEXT("A.")};
+    begin();
+    const struct evd_finding_ids whole = checklist_of(arm, arm)->findings[EVD_CHECKLIST_ANALYSIS][0]->ids;
+    struct evd_checklist_finding *const *parts = checklist_of(arm, time)->findings[EVD_CHECKLIST_ANALYSIS];
+    ck_assert(evd_uuid_is_nil(whole.joint_id));
+    ck_assert(evd_uuid_equal(parts[0]->ids.joint_id, whole.old_id));
+    ck_assert(evd_uuid_equal(parts[1]->ids.joint_id, whole.old_id));
+    ck_assert(!evd_uuid_equal(parts[0]->ids.old_id, parts[1]->ids.old_id));
     end();
 }
 END_TEST
@@ -221,4 +245,5 @@ EVD_TEST_MAIN("domain: checks before publishing", two_outcomes_that_the_review_l
               groups_of_one_type_without_a_common_study_may_be_one,
               a_number_is_found_in_any_spelling_but_not_inside_another,
               a_retraction_needs_the_mark_of_a_publisher_or_database, no_word_is_part_of_a_key,
-              two_findings_never_share_a_key, an_id_covers_the_cases_beyond_the_limits_in_any_order)
+              records_group_the_cases_and_words_do_not, the_parts_of_a_released_finding_keep_its_id,
+              an_id_covers_the_cases_beyond_the_limits_in_any_order)
