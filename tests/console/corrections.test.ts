@@ -9,6 +9,7 @@ import { flatten, outcomeTables } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { asksBeforeClosing, audit, click, failRequests, sees, textbox, visit } from './browser.js';
+import { clickInMenu, pairAs } from './comparisons.js';
 import { giveReason, submitCorrection } from './reasons.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { studyTab } from './study_page.js';
@@ -76,7 +77,7 @@ for (const [route, noun] of [
     await textbox(page, 'Participants').fill('44');
     await sees(page, 'Draft saved');
     const release = await holdRequests(page);
-    await click(page, 'Discard');
+    await (noun === 'form' ? click : clickInMenu)(page, 'Discard');
     await sees(page, 'Discarding…');
     assert.equal(await asksBeforeClosing(page), true);
     release();
@@ -111,7 +112,7 @@ story('discarding a comparison brings back the final answers and clears the find
     assert.equal(await findings(), 1);
     if (value === '45') await page.reload();
     else await audit(page, 'comparison-discard');
-    await click(page, 'Discard');
+    await clickInMenu(page, 'Discard');
     await sees(page, 'No changes');
     assert.deepEqual([await textbox(page, 'Participants').inputValue(), await findings()], ['100', 0]);
   }
@@ -270,7 +271,7 @@ story('a corrected number stays when a reviewer renames its arm, whichever name 
     await made.finalise({ from: '31', value: '13', reason: 'Swapped digits.' });
     await made.change('arm', 'Aspirin', 'Drug');
     const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
-    await click(page, `Same as “${name}”`);
+    await pairAs(page, name);
     await sees(page, 'No differences left');
     await click(page, 'Finalise');
     if (name === 'Aspirin') {
