@@ -58,7 +58,7 @@ const deaths = (events: number, outcome: Tree, study: Tree = {}) =>
 story('trials with cohorts, under two tools, reach Word', async () => {
   const { review, lead, ben, cleo, show } = await startedReview(),
     [abbott, baker] = review.studies as [string, string];
-  await visit(lead, 'Forms and criteria');
+  await visit(lead, 'Extraction forms');
   await click(lead, 'Edit the form');
   const first = (await lead.getByRole('button', { name: /^1\. / }).boundingBox())!;
   assert.ok(first.y < lead.viewportSize()!.height / 2, 'the builder starts with its questions');
@@ -165,7 +165,7 @@ story('every shipped tool names its edition', async () => {
 
 story('a team pastes its own checklist, and rewords it later', async () => {
   const { review, lead } = await startedReview();
-  await visit(lead, 'Forms and criteria');
+  await visit(lead, 'Extraction forms');
   await click(lead, 'Edit the form');
   await click(question(lead, 'Tool: RoB 2'), 'Remove the tool');
   await click(lead, 'Add an appraisal tool');

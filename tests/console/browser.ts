@@ -120,7 +120,7 @@ export async function clickMore(scope: Scope, name: string): Promise<void> {
 /** The pages in the side list of each menu entry. */
 export const PLACES: Record<string, string[]> = {
   Overview: [],
-  Protocol: ['Forms and criteria'],
+  Protocol: ['Extraction forms'],
   Studies: ['Import', 'Duplicates', 'Full texts', 'Retractions', 'Move in', 'Bulk update'],
   Screening: ['My votes', 'Conflicts'],
   Extraction: ['My forms', 'Comparisons'],

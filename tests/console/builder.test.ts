@@ -109,7 +109,7 @@ async function fillIn() {
 }
 
 async function mapAnOption() {
-  await visit(page, 'Forms and criteria');
+  await visit(page, 'Extraction forms');
   await click(page, 'Edit the form');
   await page.getByRole('button', { name: '2. Clusters' }).click();
   await click(page, 'Remove');
@@ -145,7 +145,7 @@ async function reconcileThroughClosedTab() {
 }
 
 async function tryTemplate() {
-  await visit(page, 'Forms and criteria');
+  await visit(page, 'Extraction forms');
   await click(page, 'New form');
   await page.getByLabel('Name of the form').fill('Events');
   await page.getByLabel('A file').check();

@@ -174,7 +174,7 @@ test(
 test('a second click that begins on a busy button and ends after the response creates nothing', { skip }, async () => {
   const { review, page, open } = await begin('single');
   await open('studies');
-  await visit(page, 'Forms and criteria');
+  await visit(page, 'Extraction forms');
   await click(page, 'New form');
   await page.getByLabel('Name of the form').fill('Harms');
   await page.getByLabel('Reviewers for each study').waitFor();

@@ -159,7 +159,7 @@ async function buildForm(page: Page, reviewers: number) {
   await visitStage(page, 'Data extraction');
   await click(page, 'More › Delete');
   await page.getByRole('heading', { name: ABSTRACTS }).waitFor();
-  await visit(page, 'Forms and criteria');
+  await visit(page, 'Extraction forms');
   await click(card(page, 'Data extraction'), 'Delete');
   await card(page, 'Data extraction').waitFor({ state: 'detached' });
 
@@ -204,7 +204,7 @@ async function extract(page: Page, version: 1 | 2, misread?: string) {
 }
 
 async function changeForm(page: Page) {
-  await visit(page, 'Forms and criteria');
+  await visit(page, 'Extraction forms');
   await click(page, 'Edit the form');
   await addQuestion(page, 'Country', 'Text');
   await page.getByLabel('An answer is required').check();
@@ -326,7 +326,7 @@ async function checkExports(page: Page, decisions: number) {
 
 /** The pages that the story does not need, so that SCREENSHOTS has them with its data. */
 async function tour(page: Page) {
-  const tabs = ['PRISMA', 'Full texts', 'Steps done elsewhere', 'Forms and criteria'];
+  const tabs = ['PRISMA', 'Full texts', 'Steps done elsewhere', 'Extraction forms'];
   for (const name of ['Studies', 'Inbox', ...tabs, 'Project']) {
     await visit(page, name);
     await page.getByRole('heading', { name, level: 1 }).waitFor();

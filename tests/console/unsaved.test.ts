@@ -24,7 +24,7 @@ async function reviewAt(place: string) {
 }
 
 story('Escape closes an untouched dialog, and asks each time about one with typed text', async () => {
-  const page = await reviewAt('Forms and criteria');
+  const page = await reviewAt('Extraction forms');
   const name = page.getByLabel('Name of the form');
   await click(page, 'New form');
   await name.press('Escape');

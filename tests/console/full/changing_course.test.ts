@@ -74,9 +74,10 @@ async function numbersOf({ admin, path, form, studies }: Review) {
 }
 
 async function changeCriteria(lead: Page, review: Review, criteria: string, recheck: string) {
-  await visit(lead, 'Forms and criteria');
+  await visit(lead, 'Protocol');
+  await click(lead, 'Edit the criteria');
   await lead.getByLabel('Eligibility criteria').fill(criteria);
-  await click(lead, 'Preview the change');
+  await click(lead, 'Save');
   await lead.getByLabel(recheck).check();
   for (const height of [500, 768]) {
     await lead.setViewportSize({ width: 1366, height });
@@ -172,9 +173,10 @@ story('the dialog warns when the team is too small to screen again', async () =>
   const { review, ada } = await finishedReview(ADULTS_ONLY);
   await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: [] }));
   const lead = await open(review.admin, `/projects/${review.project}`);
-  await visit(lead, 'Forms and criteria');
+  await visit(lead, 'Protocol');
+  await click(lead, 'Edit the criteria');
   await lead.getByLabel('Eligibility criteria').fill('Under 65');
-  await click(lead, 'Preview the change');
+  await click(lead, 'Save');
   await lead.getByLabel('Only the inclusions').check();
   await sees(lead.getByRole('dialog'), 'Each study needs 2 votes, and the team has 1 reviewer.');
 });

@@ -113,7 +113,7 @@ story('a form gets outcome tables, and the Protocol lists outcomes with their me
 story('saving outcomes neither publishes nor loses a draft, on the server or in the builder', async () => {
   const { review, page } = await protocolWith({ Death: { type: 'events' } });
   await edit(review, [...(await published(review)).questions, { id: 'funder', label: 'Funder', kind: 'text' }]);
-  await visit(page, 'Forms and criteria');
+  await visit(page, 'Extraction forms');
   await click(page, 'Edit the form');
   await addTool(page, 'RoB 2');
   await audit(page, 'outcomes-builder');

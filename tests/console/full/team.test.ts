@@ -335,8 +335,8 @@ async function drawPrisma() {
 }
 
 async function publishNewVersions() {
-  await visit(ada, 'Forms and criteria');
-  const criteria = card(ada, 'Full text'),
+  await visit(ada, 'Extraction forms');
+  const criteria = card(ada, 'Full text').last(),
     dialog = ada.getByRole('dialog');
   await click(card(ada, 'Data extraction'), 'Edit the form');
   const { questions } = JSON.parse(await download(ada, ada, 'Download'));
@@ -352,13 +352,15 @@ async function publishNewVersions() {
   await dialog.getByLabel('Reviewers may update them').check();
   await click(dialog, 'Publish');
   await sees(ada, 'Version 2');
-  await visit(ada, 'Forms and criteria');
+  await visit(ada, 'Protocol');
+  await click(ada, 'Edit the criteria');
   await click(ada, 'Edit each stage separately');
   await criteria.getByLabel('Eligibility criteria').fill('Randomised trials in adults.');
   await audit(ada, 'forms');
-  await click(criteria, 'Preview the change');
+  await click(criteria, 'Save');
   await sees(dialog, 'has 4 votes');
   await click(dialog, 'Publish');
+  await click(ada, 'Edit the criteria');
   await sees(criteria, 'Version 2');
   await ben.reload();
   await sees(ben, 'newer version');

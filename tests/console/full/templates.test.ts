@@ -14,7 +14,7 @@ story('the Outcomes template shares no answers with the default form', async () 
   await page.getByLabel('Your name').fill('Ada');
   await click(page, 'Create project');
   await sees(page, 'Import your search results');
-  await visit(page, 'Forms and criteria');
+  await visit(page, 'Extraction forms');
   await click(page, 'New form');
   await page.getByLabel('Name of the form').fill('Results');
   await page.getByLabel('Reviewers for each study').waitFor();

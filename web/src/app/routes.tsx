@@ -46,8 +46,8 @@ export const MENU: MenuEntry[] = [
     places: [
       { name: 'Protocol', icon: 'protocol', path: 'protocol', page: reviewing('ProtocolPage') },
       {
-        name: 'Forms and criteria',
-        icon: 'edit',
+        name: 'Extraction forms',
+        icon: 'extraction',
         path: 'forms',
         page: reviewing('DefinitionsPage'),
         roles: ADMIN,

@@ -21,7 +21,7 @@ export function remedyOf({ kind, step, stageId, studyId, investigatorId }: Todo)
     case 'pairs':
       return onPage('Check the pairs', 'duplicates');
     case 'unpublished':
-      return onPage('Open forms and criteria', 'forms');
+      return onPage('Open the forms', 'forms');
     case 'external':
       return onPage('Finish moving in', 'move-in', `move-in/${stageId}`);
     case 'votes':

@@ -12,7 +12,7 @@ export function DefinitionsPage() {
   );
   return (
     <Page
-      title="Forms and criteria"
+      title="Extraction forms"
       lead="A change becomes a new version. Earlier work is never deleted."
       actions={!archived && <NewForm />}
     >
