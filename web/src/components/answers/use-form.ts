@@ -31,6 +31,8 @@ export class LiveForm<A extends Answer = Answer> {
   lastRead: A[] = [];
   /** The keys of the nodes that were edited since the last submission. */
   readonly edited = new Set<string>();
+  /** By a node's key. Only an answer can store quotes, and a reviewer often quotes before she judges. */
+  readonly waitingQuotes = new Map<string, Quote[]>();
   readonly cursor: Cursor = new Cursor(this);
   readonly #listeners = new Map<string, Set<() => void>>();
   #questions: Question[] = [];

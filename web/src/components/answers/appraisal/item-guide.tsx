@@ -1,6 +1,6 @@
 // The reading tips of the current domain, and the paper's passages with its terms.
 import { createContext } from 'preact';
-import { useContext, useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useContext, useLayoutEffect, useMemo } from 'preact/hooks';
 import { useProject } from '../../../api/context';
 import { useTemplates } from '../../../api/templates';
 import { mergeQuotes, type Quote } from '../../../rules/quote';
@@ -19,16 +19,20 @@ export const DomainContext = createContext<DomainState>('closed');
 export function ItemGuide({ node, editor: { form } }: NodeProps) {
   const { question, answer } = node;
   const place = placeOf(node);
-  useTopic(form, keyOf(place));
+  const key = keyOf(place);
+  useTopic(form, key);
   const state = useContext(DomainContext);
   const catalogue = useTemplates(useProject().api.client).value?.tools;
   const { tips, terms } = useMemo(() => guideOf(question, catalogue ?? []), [question, catalogue]);
-  // Only an answer can store quotes, and a reviewer often quotes before she judges.
-  const [waiting, setWaiting] = useState<Quote[]>([]);
+  const waiting = form.waitingQuotes.get(key) ?? [];
+  function setWaiting(quotes: Quote[]) {
+    form.waitingQuotes.set(key, quotes);
+    form.notify(key);
+  }
   useLayoutEffect(() => {
     if (!answer || waiting.length === 0) return;
+    form.waitingQuotes.delete(key);
     form.change(place, answer.value, answer.notes, mergeQuotes([[...(answer.quotes ?? []), ...waiting]]));
-    setWaiting([]);
   });
   const setQuotes = (quotes: Quote[]) =>
     answer ? form.change(place, answer.value, answer.notes, quotes) : setWaiting(quotes);
