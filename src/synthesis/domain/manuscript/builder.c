@@ -417,12 +417,19 @@ void evd_builder_cell(struct evd_builder *builder) {
     evd_builder_spanning_cell(builder, 1);
 }
 
+void evd_builder_text_cell(struct evd_builder *builder, struct evd_text text) {
+    evd_builder_cell(builder);
+    evd_builder_text(builder, text);
+}
+
+void evd_builder_text_cell_or(struct evd_builder *builder, struct evd_text text, const char *absent) {
+    evd_builder_text_cell(builder, text.size_bytes > 0 ? text : evd_text_from(absent));
+}
+
 void evd_builder_headings(struct evd_builder *builder, const char *const *headings) {
     evd_builder_head(builder);
-    for (; *headings != NULL; headings++) {
-        evd_builder_cell(builder);
-        evd_builder_text(builder, evd_text_from(*headings));
-    }
+    for (; *headings != NULL; headings++)
+        evd_builder_text_cell(builder, evd_text_from(*headings));
 }
 
 /* a to z, then aa, ab and so on. */

@@ -190,8 +190,7 @@ static void add_row(int64_t number, const struct evd_checklist_part *item, struc
     evd_builder_row(builder);
     evd_builder_cell(builder);
     evd_builder_print(builder, "%lld" EVD_TEXT_FMT, (long long)number, EVD_TEXT_ARG(item->letter));
-    evd_builder_cell(builder);
-    evd_builder_text(builder, item->topic);
+    evd_builder_text_cell(builder, item->topic);
     evd_builder_cell(builder);
     for (size_t i = 0; i < item->sections.count; i++) {
         evd_builder_print(builder, "%s", i > 0 ? "; " : "");

@@ -43,14 +43,11 @@ static void add_wording(const char *name, struct evd_text lines, struct evd_buil
 
 static void add_amendment(const struct evd_amendment *amendment, struct evd_builder *builder) {
     evd_builder_row(builder);
-    evd_builder_cell(builder);
-    evd_builder_text(builder, evd_day_in_words(amendment->at, evd_builder_arena(builder)));
-    evd_builder_cell(builder);
-    evd_builder_text(builder, amendment->summary);
+    evd_builder_text_cell(builder, evd_day_in_words(amendment->at, evd_builder_arena(builder)));
+    evd_builder_text_cell(builder, amendment->summary);
     add_wording(evd_prose_is_blank(amendment->after) ? "Removed" : "Before", amendment->before, builder);
     add_wording(evd_prose_is_blank(amendment->before) ? "Added" : "After", amendment->after, builder);
-    evd_builder_cell(builder);
-    evd_builder_text(builder, amendment->reason);
+    evd_builder_text_cell(builder, amendment->reason);
     if (evd_prose_is_blank(amendment->reason)) evd_builder_gap(builder, EVD_PLACE_AMENDMENTS, "Give the reason.");
 }
 

@@ -122,6 +122,10 @@ struct evd_manuscript_row *evd_builder_row(struct evd_builder *builder);
 void evd_builder_cell(struct evd_builder *builder);
 void evd_builder_spanning_cell(struct evd_builder *builder, size_t columns);
 
+/** Begin a cell with this text, or with `absent` if the text is empty. */
+void evd_builder_text_cell(struct evd_builder *builder, struct evd_text text);
+void evd_builder_text_cell_or(struct evd_builder *builder, struct evd_text text, const char *absent);
+
 /** A whole heading row of plain cells. The list ends with NULL. */
 void evd_builder_headings(struct evd_builder *builder, const char *const *headings);
 

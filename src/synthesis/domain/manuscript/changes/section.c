@@ -73,8 +73,7 @@ static void write_overview(const struct evd_review_changes *changes, struct evd_
 static void write_result(struct evd_builder *builder, const struct evd_analysis_change *change, struct evd_text name,
                          const struct evd_pooled_totals *totals, struct evd_texts details) {
     evd_builder_row(builder)->analysis = change->analysis;
-    evd_builder_cell(builder);
-    evd_builder_text(builder, name);
+    evd_builder_text_cell(builder, name);
     evd_builder_cell(builder);
     if (totals == NULL)
         evd_builder_print(builder, "Not reported");
@@ -159,11 +158,6 @@ static void write_analyses(const struct evd_review_changes *changes, struct evd_
 
 /* Corrections. */
 
-static void write_cell(struct evd_builder *builder, struct evd_text text, const char *absent) {
-    evd_builder_cell(builder);
-    evd_builder_text(builder, text.size_bytes > 0 ? text : evd_text_from(absent));
-}
-
 /* Without its reason, which is a message within the team and may name members. A version stores this section. */
 static void write_correction(const struct evd_number_correction *correction, struct evd_builder *builder) {
     static const struct evd_analysis_number none;
@@ -172,10 +166,10 @@ static void write_correction(const struct evd_number_correction *correction, str
     struct evd_arena *arena = evd_builder_arena(builder);
     const struct evd_text subject = evd_names_join(correction->result, ", ", correction->arm, arena);
     evd_builder_row(builder)->study = correction->study;
-    write_cell(builder, correction->study_label, "");
-    write_cell(builder, evd_names_join(subject, ": ", after == &none ? before->label : after->label, arena), "");
-    write_cell(builder, before->value, "None");
-    write_cell(builder, after->value, "None");
+    evd_builder_text_cell(builder, correction->study_label);
+    evd_builder_text_cell(builder, evd_names_join(subject, ": ", after == &none ? before->label : after->label, arena));
+    evd_builder_text_cell_or(builder, before->value, "None");
+    evd_builder_text_cell_or(builder, after->value, "None");
     evd_builder_cell(builder);
     if (after != &none && after->quotes.count == 0) evd_builder_print(builder, "No quote recorded");
     for (size_t i = 0; i < after->quotes.count; i++)

@@ -25,8 +25,7 @@ static size_t write_status(const struct evd_review_changes *changes, int status,
 
 static void write_row(const struct evd_synthesis_change *change, struct evd_builder *builder) {
     evd_builder_row(builder);
-    evd_builder_cell(builder);
-    evd_builder_text(builder, change->name);
+    evd_builder_text_cell(builder, change->name);
     evd_builder_cell(builder);
     for (size_t i = 0; i < change->details.count && i < MOST_DETAILS; i++)
         evd_builder_print(builder, "%s" EVD_TEXT_FMT, i > 0 ? "\n" : "", EVD_TEXT_ARG(change->details.items[i]));

@@ -125,11 +125,8 @@ static bool shows_column(const struct evd_grade_table_view *table, size_t column
 
 /* The columns are those that `shown` needs. */
 static void write_headings(const struct evd_grade_table_view *shown, struct evd_builder *builder) {
-    for (size_t i = 0; i < shown->columns.count; i++) {
-        if (!shows_column(shown, i)) continue;
-        evd_builder_cell(builder);
-        evd_builder_text(builder, shown->columns.items[i]);
-    }
+    for (size_t i = 0; i < shown->columns.count; i++)
+        if (shows_column(shown, i)) evd_builder_text_cell(builder, shown->columns.items[i]);
 }
 
 static void begin_row(const struct evd_grade_row_view *row, struct evd_builder *builder) {
@@ -221,8 +218,7 @@ static void write_shared_table(const struct evd_grade_summary *summary, struct e
     for (const struct evd_grade_table_view *table = summary->tables.items;
          table < summary->tables.items + summary->tables.count; table++) {
         begin_row(table->rows.items, builder);
-        evd_builder_cell(builder);
-        evd_builder_text(builder, table->title);
+        evd_builder_text_cell(builder, table->title);
         write_cells(&shared, table, table->rows.items, builder);
     }
     evd_builder_table_note(builder);

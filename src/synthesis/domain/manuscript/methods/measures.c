@@ -27,11 +27,6 @@ static void ask_for_further_units(struct evd_written_analyses analyses, struct e
                         evd_analysis_subset_text(set, builder));
 }
 
-static void add_cell(struct evd_text text, struct evd_builder *builder) {
-    evd_builder_cell(builder);
-    evd_builder_text(builder, text.size_bytes > 0 ? text : EVD_TEXT("–"));
-}
-
 static void add_analyses_table(struct evd_written_analyses analyses, struct evd_builder *builder) {
     bool has_comparisons = false, has_variables = false;
     for (size_t i = 0; i < analyses.count; i++) {
@@ -41,16 +36,16 @@ static void add_analyses_table(struct evd_written_analyses analyses, struct evd_
     evd_builder_table(builder, "analyses-table");
     evd_builder_print(builder, "Overview of the analyses");
     evd_builder_headings(builder, (const char *const[]){"Analysis", has_comparisons ? "Comparison" : NULL, NULL});
-    add_cell(EVD_TEXT("Outcome"), builder);
-    add_cell(EVD_TEXT("Measure"), builder);
-    if (has_variables) add_cell(EVD_TEXT("Subgroups or moderators"), builder);
+    evd_builder_text_cell(builder, EVD_TEXT("Outcome"));
+    evd_builder_text_cell(builder, EVD_TEXT("Measure"));
+    if (has_variables) evd_builder_text_cell(builder, EVD_TEXT("Subgroups or moderators"));
     for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
         evd_analysis_begin_row(each, false, builder);
-        if (has_comparisons) add_cell(each->comparison, builder);
-        add_cell(each->outcome, builder);
+        if (has_comparisons) evd_builder_text_cell_or(builder, each->comparison, "–");
+        evd_builder_text_cell_or(builder, each->outcome, "–");
         evd_builder_cell(builder);
         evd_builder_print(builder, "%s" EVD_TEXT_FMT, each->measure->name, EVD_TEXT_ARG(each->estimator));
-        if (has_variables) add_cell(each->variables, builder);
+        if (has_variables) evd_builder_text_cell_or(builder, each->variables, "–");
     }
 }
 

@@ -144,8 +144,7 @@ static void add_regression(const struct evd_written_analysis *analysis, struct e
     evd_builder_print(builder, "Meta-regression of analysis %s", analysis->number.bytes);
     evd_builder_headings(builder, (const char *const[]){"Analysis", "Result", NULL});
     evd_analysis_begin_row(analysis, true, builder);
-    evd_builder_cell(builder);
-    evd_builder_text(builder, analysis->regression);
+    evd_builder_text_cell(builder, analysis->regression);
     evd_builder_paragraph(builder);
 }
 

@@ -151,37 +151,35 @@ struct table_part {
     bool is_coded, is_last;
 };
 
-static void add_cell(struct evd_builder *builder, struct evd_text text) {
-    evd_builder_cell(builder);
-    evd_builder_text(builder, text.size_bytes > 0 ? text : EVD_TEXT("Not judged"));
-}
-
 static void add_head(const struct evd_bias_tool *tool, struct table_part part, struct evd_builder *builder) {
     evd_builder_headings(builder, (const char *const[]){"Study", tool->within != NULL ? "Result" : NULL, NULL});
     for (size_t i = part.first; i < part.end; i++)
-        add_cell(builder,
-                 part.is_coded ? evd_bias_item_code(tool, i, evd_builder_arena(builder)) : tool->columns[i]->label);
-    if (part.is_last && tool->has_points) add_cell(builder, EVD_TEXT("Points"));
-    if (part.is_last && tool->has_overall) add_cell(builder, tool->columns[part.end]->label);
+        evd_builder_text_cell_or(
+            builder, part.is_coded ? evd_bias_item_code(tool, i, evd_builder_arena(builder)) : tool->columns[i]->label,
+            "Not judged");
+    if (part.is_last && tool->has_points) evd_builder_text_cell(builder, EVD_TEXT("Points"));
+    if (part.is_last && tool->has_overall)
+        evd_builder_text_cell_or(builder, tool->columns[part.end]->label, "Not judged");
 }
 
 static void add_row(const struct evd_bias_tool *tool, const struct evd_described_study *study,
                     const struct evd_bias_row *row, struct table_part part, struct evd_builder *builder) {
     evd_builder_row(builder)->study = study->labelled->id;
-    evd_builder_cell(builder);
-    evd_builder_text(builder, study->labelled->label);
+    evd_builder_text_cell(builder, study->labelled->label);
     evd_builder_cite_study(builder, study->labelled->id);
     if (tool->within != NULL) {
-        evd_builder_cell(builder);
-        evd_builder_text(builder, row->name);
+        evd_builder_text_cell(builder, row->name);
     }
     for (size_t i = part.first; i < part.end; i++)
-        add_cell(builder, evd_bias_cell(row, i));
+        evd_builder_text_cell_or(builder, evd_bias_cell(row, i), "Not judged");
     if (part.is_last && tool->has_points)
-        add_cell(builder, row->is_complete ? evd_text_print(evd_builder_arena(builder), "%lld of %lld",
-                                                            (long long)row->points, (long long)row->most_points)
-                                           : EVD_TEXT(""));
-    if (part.is_last && tool->has_overall) add_cell(builder, evd_bias_cell(row, part.end));
+        evd_builder_text_cell_or(builder,
+                                 row->is_complete ? evd_text_print(evd_builder_arena(builder), "%lld of %lld",
+                                                                   (long long)row->points, (long long)row->most_points)
+                                                  : EVD_TEXT(""),
+                                 "Not judged");
+    if (part.is_last && tool->has_overall)
+        evd_builder_text_cell_or(builder, evd_bias_cell(row, part.end), "Not judged");
 }
 
 static void add_table(const struct appraisal *appraisal, struct table_part part, bool is_named,

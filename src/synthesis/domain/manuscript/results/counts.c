@@ -76,13 +76,8 @@ static void write_paragraph(struct evd_synthesis_results results, struct evd_bui
 
 /* Tables. */
 
-static void write_text(struct evd_text text, struct evd_builder *builder) {
-    evd_builder_cell(builder);
-    evd_builder_text(builder, text);
-}
-
 static void write_number(int64_t count, struct evd_builder *builder) {
-    write_text(evd_text_from(evd_count_digits((size_t)count, evd_builder_arena(builder))), builder);
+    evd_builder_text_cell(builder, evd_text_from(evd_count_digits((size_t)count, evd_builder_arena(builder))));
 }
 
 static void write_frequencies(const struct evd_synthesis_result *whole, struct evd_builder *builder) {
@@ -90,16 +85,16 @@ static void write_frequencies(const struct evd_synthesis_result *whole, struct e
     evd_builder_table(builder, id_of(whole, builder));
     evd_builder_text(builder, whole->summary->name);
     evd_builder_head(builder);
-    write_text(result->rows->label, builder);
-    write_text(EVD_TEXT("Studies"), builder);
-    write_text(EVD_TEXT("Share"), builder);
+    evd_builder_text_cell(builder, result->rows->label);
+    evd_builder_text_cell(builder, EVD_TEXT("Studies"));
+    evd_builder_text_cell(builder, EVD_TEXT("Share"));
     for (size_t i = 0; i < result->rows->categories.count; i++) {
         const struct evd_count_category *row = &result->rows->categories.items[i];
         evd_builder_row(builder);
-        write_text(row->label, builder);
+        evd_builder_text_cell(builder, row->label);
         write_number(row->study_count, builder);
-        write_text(evd_text_from(evd_count_percent(row->study_count, result->study_count, evd_builder_arena(builder))),
-                   builder);
+        evd_builder_text_cell(builder, evd_text_from(evd_count_percent(row->study_count, result->study_count,
+                                                                       evd_builder_arena(builder))));
     }
     evd_builder_table_note(builder);
     evd_builder_text(builder, result->note);
@@ -112,10 +107,10 @@ static void write_crossed_head(const struct evd_count_result *result, size_t fir
     evd_builder_spanning_cell(builder, end - first);
     evd_builder_text(builder, result->columns->label);
     evd_builder_head(builder);
-    write_text(result->rows->label, builder);
+    evd_builder_text_cell(builder, result->rows->label);
     for (size_t at = first; at < end; at++)
-        write_text(result->columns->categories.items[at].label, builder);
-    write_text(EVD_TEXT("All studies"), builder);
+        evd_builder_text_cell(builder, result->columns->categories.items[at].label);
+    evd_builder_text_cell(builder, EVD_TEXT("All studies"));
 }
 
 /* The columns from `first` to before `end`. */
@@ -129,13 +124,13 @@ static void write_crossed(const struct evd_synthesis_result *whole, const int64_
     write_crossed_head(result, first, end, builder);
     for (size_t i = 0; i < result->rows->categories.count; i++) {
         evd_builder_row(builder);
-        write_text(result->rows->categories.items[i].label, builder);
+        evd_builder_text_cell(builder, result->rows->categories.items[i].label);
         for (size_t at = first; at < end; at++)
             write_number(grid[i * result->columns->categories.count + at], builder);
         write_number(result->rows->categories.items[i].study_count, builder);
     }
     evd_builder_row(builder);
-    write_text(EVD_TEXT("All studies"), builder);
+    evd_builder_text_cell(builder, EVD_TEXT("All studies"));
     for (size_t at = first; at < end; at++)
         write_number(result->columns->categories.items[at].study_count, builder);
     write_number(result->study_count, builder);

@@ -13,10 +13,8 @@ static void add_row(const struct evd_written_analysis *analysis, struct columns 
     const struct evd_text cells[] = {tests->begg, tests->observed, tests->filled, tests->adjusted};
     if (tests->begg.size_bytes == 0 && (tests->filled.size_bytes == 0 || !columns.has_trim_fill)) return;
     evd_analysis_begin_row(analysis, true, builder);
-    for (size_t i = columns.has_begg ? 0 : 1; i < (columns.has_trim_fill ? EVD_COUNT_OF(cells) : 1); i++) {
-        evd_builder_cell(builder);
-        evd_builder_text(builder, cells[i].size_bytes > 0 ? cells[i] : EVD_TEXT("Not done"));
-    }
+    for (size_t i = columns.has_begg ? 0 : 1; i < (columns.has_trim_fill ? EVD_COUNT_OF(cells) : 1); i++)
+        evd_builder_text_cell_or(builder, cells[i], "Not done");
 }
 
 static struct columns columns_of(struct evd_written_analyses analyses) {

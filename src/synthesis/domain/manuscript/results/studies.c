@@ -301,9 +301,8 @@ static void add_head(const struct evd_described_form *described, bool has_column
     evd_builder_headings(builder, (const char *const[]){"Study", has_columns ? NULL : "Characteristics", NULL});
     for (size_t i = 0; has_columns && i < described->columns.count; i++) {
         if (!described->is_answered[i]) continue;
-        evd_builder_cell(builder);
-        evd_builder_text(builder,
-                         evd_label_in_paper(described->columns.items[i].question->label, evd_builder_arena(builder)));
+        evd_builder_text_cell(
+            builder, evd_label_in_paper(described->columns.items[i].question->label, evd_builder_arena(builder)));
     }
 }
 

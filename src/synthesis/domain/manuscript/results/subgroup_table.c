@@ -47,18 +47,14 @@ static struct layout layout_of(struct evd_analysis_subset set) {
     return layout;
 }
 
-static void add_cell(struct evd_text text, struct evd_builder *builder) {
-    evd_builder_cell(builder);
-    evd_builder_text(builder, text.size_bytes > 0 ? text : EVD_TEXT("–"));
-}
-
 static void add_head(struct layout layout, struct evd_builder *builder) {
     const bool has_noun = evd_review_words_of(*evd_builder_scope(builder)).counts_by_noun;
     evd_builder_headings(builder, (const char *const[]){"Analysis and subgroup", "Studies", NULL});
-    if (layout.has_sizes) add_cell(evd_text_from(has_noun ? evd_builder_worded(builder, "{Subjects}") : "n"), builder);
-    add_cell(EVD_TEXT("Estimate (95% CI)"), builder);
-    add_cell(EVD_TEXT("I²"), builder);
-    if (layout.has_tests) add_cell(EVD_TEXT("Test for differences"), builder);
+    if (layout.has_sizes)
+        evd_builder_text_cell(builder, evd_text_from(has_noun ? evd_builder_worded(builder, "{Subjects}") : "n"));
+    evd_builder_text_cell(builder, EVD_TEXT("Estimate (95% CI)"));
+    evd_builder_text_cell(builder, EVD_TEXT("I²"));
+    if (layout.has_tests) evd_builder_text_cell(builder, EVD_TEXT("Test for differences"));
 }
 
 static void add_analysis_row(const struct evd_written_analysis *analysis, struct layout layout,
@@ -77,29 +73,29 @@ static void add_analysis_row(const struct evd_written_analysis *analysis, struct
         evd_builder_print(builder, "\n" EVD_TEXT_FMT, EVD_TEXT_ARG(subgroups->heading));
     evd_builder_cell(builder);
     if (layout.has_sizes) evd_builder_cell(builder);
-    add_cell(subgroups->measure, builder);
+    evd_builder_text_cell_or(builder, subgroups->measure, "–");
     evd_builder_cell(builder);
-    if (layout.has_tests) add_cell(subgroups->p, builder);
+    if (layout.has_tests) evd_builder_text_cell_or(builder, subgroups->p, "–");
     if (subgroups->caution != NULL) evd_builder_footnote(builder, evd_text_from(subgroups->caution));
 }
 
 static void add_subgroup_row(const struct evd_subgroup_row *row, struct layout layout, struct evd_builder *builder) {
     (void)evd_builder_row(builder);
-    add_cell(row->name, builder);
+    evd_builder_text_cell_or(builder, row->name, "–");
     if (row->is_joined) {
         evd_builder_print(builder, "\n");
         evd_builder_gap(builder, EVD_PLACE_ANALYSES,
                         "The imported file has several answers for one study. Say which holds for this result. Until "
                         "then it is in none of the other subgroups, and they are not tested.");
     }
-    add_cell(row->studies, builder);
-    if (layout.has_sizes) add_cell(row->size, builder);
-    add_cell(row->estimate, builder);
+    evd_builder_text_cell_or(builder, row->studies, "–");
+    if (layout.has_sizes) evd_builder_text_cell_or(builder, row->size, "–");
+    evd_builder_text_cell_or(builder, row->estimate, "–");
     for (const struct evd_subgroup_check *check = row->checks; check < row->checks + row->check_count; check++) {
         if (check->line.size_bytes > 0) evd_builder_print(builder, "\n" EVD_TEXT_FMT, EVD_TEXT_ARG(check->line));
         if (check->caution != NULL) evd_builder_footnote(builder, evd_text_from(check->caution));
     }
-    add_cell(row->i2, builder);
+    evd_builder_text_cell_or(builder, row->i2, "–");
 }
 
 static void add_table(struct evd_analysis_subset set, const char *id, const char *caption,

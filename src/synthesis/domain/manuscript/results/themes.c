@@ -66,11 +66,9 @@ static void write_theme(const struct evd_synthesis_result *result, const struct 
 
 static void write_statement(const struct evd_theme_statement *statement, bool has_quotes, struct evd_builder *builder) {
     evd_builder_row(builder)->study = statement->study->id;
-    evd_builder_cell(builder);
-    evd_builder_text(builder, statement->study->label);
+    evd_builder_text_cell(builder, statement->study->label);
     evd_builder_cite_study(builder, statement->study->id);
-    evd_builder_cell(builder);
-    evd_builder_text(builder, statement->text);
+    evd_builder_text_cell(builder, statement->text);
     if (!has_quotes) return;
     evd_builder_cell(builder);
     for (size_t i = 0; i < statement->quotes.count; i++)
