@@ -58,12 +58,6 @@ static struct evd_final_result copy_result(struct evd_arena *arena, const struct
         .is_change = evd_text_equal(evd_result_reported(from, EVD_MEASURE_SCORE), EVD_TEXT("change"))};
 }
 
-static bool is_control(const struct evd_element *arm) {
-    const struct evd_answer_value *value = NULL;
-    return arm != NULL && evd_element_measured(arm, EVD_MEASURE_CONTROL, EVD_ANSWER_BOOLEAN, &value) == 1 &&
-           value->boolean;
-}
-
 static bool has_final_results(const struct evd_result_form *form, const struct evd_result_study *study) {
     return study->is_included && form->effects.has_results && study->reason == EVD_NOT_OMITTED &&
            !evd_reported_is_superseded(form->definition, &study->elements);
@@ -86,7 +80,7 @@ const struct evd_final_study *evd_final_study_of(const struct evd_result_form *f
     for (size_t i = 0; i < count; i++) {
         if (found[i].result.value.size_bytes == 0) continue;
         copy->results[i] = copy_result(arena, &found[i].result, scratch);
-        copy->results[i].is_of_control = is_control(found[i].arm);
+        copy->results[i].is_of_control = found[i].arm != NULL && evd_element_is_control(found[i].arm);
         copy->results[i].group = group_of(&found[i], &repeats, scratch);
     }
     return copy;

@@ -28,9 +28,7 @@ static struct evd_uuid_map set_new(size_t count, struct evd_arena *arena) {
 
 /* Adds the key to the set. */
 static bool is_repeated(struct evd_uuid_map *set, evd_uuid key) {
-    if (evd_uuid_map_get(set, key) != NULL) return true;
-    evd_uuid_map_put(set, key, set->buckets);
-    return false;
+    return !evd_uuid_map_add(set, key);
 }
 
 void evd_arm_sorting_check(const struct evd_analysis_plan *plan, struct evd_errors *errors) {
@@ -380,34 +378,29 @@ void evd_analysis_main_check(const struct evd_analysis_definition *next, const s
 
 void evd_analysis_update_check(const struct evd_analysis_definition *stored, const struct evd_analysis_definition *next,
                                struct evd_errors *errors) {
-    if (turns_by_omission(stored, next))
-        note(errors, EVD_TEXT("/definition/event"),
-             "This would drop the stored event, and with it reverse which side is better. Send the event too, or "
-             "confirm with resetsOmitted.");
-    if (stored->conversions != NULL && next->conversions == NULL)
-        note(errors, EVD_TEXT("/definition/conversions"),
-             "This would drop the stored conversions. Send them too, or confirm with resetsOmitted.");
-    if (evd_analysis_model(stored) == EVD_META_GLMM && evd_analysis_model(next) == EVD_META_REML)
-        note(errors, EVD_TEXT("/definition/glmm"),
-             "This would drop the stored glmm. Send that too, or confirm with resetsOmitted.");
-    if (stored->restrictions.count > 0 && next->restrictions.count == 0)
-        note(errors, EVD_TEXT("/definition/restrictions"),
-             "This would drop the stored restrictions. Send them too, or confirm with resetsOmitted.");
-    if (stored->trim_fill_estimator.value == EVD_ESTIMATOR_R0 && next->trim_fill_estimator.value == 0)
-        note(errors, EVD_TEXT("/definition/trimFillEstimator"),
-             "This would drop the stored trimFillEstimator. Send that too, or confirm with resetsOmitted.");
-    if (stored->row_correlation.size_bytes > 0 && next->row_correlation.size_bytes == 0)
-        note(errors, EVD_TEXT("/definition/rowCorrelation"),
-             "This would drop the stored rowCorrelation. Send that too, or confirm with resetsOmitted.");
-    if (stored->freeman_tukey && !next->freeman_tukey)
-        note(errors, EVD_TEXT("/definition/freemanTukey"),
-             "This would drop the stored freemanTukey. Send that too, or confirm with resetsOmitted.");
-    if (stored->neither_better && !next->neither_better && next->better.value == 0 && next->event == NULL)
-        note(errors, EVD_TEXT("/definition/neitherBetter"),
-             "This would drop the stored neitherBetter. Send that too, or confirm with resetsOmitted.");
-    if (evd_analysis_has_ranges(stored) && !evd_analysis_has_ranges(next))
-        note(errors, EVD_TEXT("/definition/subgroups"),
-             "This would drop the stored ranges. Send them too, or confirm with resetsOmitted.");
+    const struct rule rules[] = {
+        {turns_by_omission(stored, next), "event",
+         "This would drop the stored event, and with it reverse which side is better. Send the event too, or "
+         "confirm with resetsOmitted."},
+        {stored->conversions != NULL && next->conversions == NULL, "conversions",
+         "This would drop the stored conversions. Send them too, or confirm with resetsOmitted."},
+        {evd_analysis_model(stored) == EVD_META_GLMM && evd_analysis_model(next) == EVD_META_REML, "glmm",
+         "This would drop the stored glmm. Send that too, or confirm with resetsOmitted."},
+        {stored->restrictions.count > 0 && next->restrictions.count == 0, "restrictions",
+         "This would drop the stored restrictions. Send them too, or confirm with resetsOmitted."},
+        {stored->trim_fill_estimator.value == EVD_ESTIMATOR_R0 && next->trim_fill_estimator.value == 0,
+         "trimFillEstimator",
+         "This would drop the stored trimFillEstimator. Send that too, or confirm with resetsOmitted."},
+        {stored->row_correlation.size_bytes > 0 && next->row_correlation.size_bytes == 0, "rowCorrelation",
+         "This would drop the stored rowCorrelation. Send that too, or confirm with resetsOmitted."},
+        {stored->freeman_tukey && !next->freeman_tukey, "freemanTukey",
+         "This would drop the stored freemanTukey. Send that too, or confirm with resetsOmitted."},
+        {stored->neither_better && !next->neither_better && next->better.value == 0 && next->event == NULL,
+         "neitherBetter", "This would drop the stored neitherBetter. Send that too, or confirm with resetsOmitted."},
+        {evd_analysis_has_ranges(stored) && !evd_analysis_has_ranges(next), "subgroups",
+         "This would drop the stored ranges. Send them too, or confirm with resetsOmitted."},
+    };
+    check_rules(rules, EVD_COUNT_OF(rules), errors);
     const struct evd_text dropped = newer_settings(stored, errors->arena);
     if (dropped.size_bytes == 0 || newer_settings(next, errors->arena).size_bytes > 0) return;
     const struct evd_text message = evd_text_print(

@@ -1,6 +1,6 @@
 #include "evidenced/synthesis/domain/analysis/sorted_names.h"
 
-#include "evidenced/base/buffer.h"
+#include "evidenced/records/list.h"
 
 /* `ids` has those of the sorting's outcomes, by their labels. It is NULL for times. */
 static struct evd_term term_of(const struct evd_uuid_map *ids, struct evd_text name, struct evd_arena *arena) {
@@ -72,22 +72,21 @@ struct evd_sorted_name evd_sorted_name_find(const struct evd_name_index *index, 
 
 struct evd_terms evd_analysis_outcomes(const struct evd_sorted_names *names,
                                        const struct evd_analysis_definition *definition, struct evd_arena *arena) {
-    struct evd_buffer found;
+    struct evd_terms found = {0};
     struct evd_uuid_map own;
-    evd_buffer_init(&found, arena, (2 * definition->outcomes.count + 1) * sizeof(struct evd_term));
     evd_uuid_map_init(&own, arena, definition->outcomes.count + 1);
     for (size_t i = 0; i < definition->outcomes.count; i++) {
         const struct evd_term name = evd_named_outcome(EVD_NAMED_IDS(definition), definition->form,
                                                        definition->outcomes.items[i], arena),
                               sorted = evd_sorted_name_find(&names->outcomes, evd_uuid_nil(), name).term;
-        evd_buffer_add(&found, &name, sizeof name);
-        if (!evd_terms_equal(name, sorted)) evd_buffer_add(&found, &sorted, sizeof sorted);
+        *EVD_LIST_APPEND(arena, found) = name;
+        if (!evd_terms_equal(name, sorted)) *EVD_LIST_APPEND(arena, found) = sorted;
         evd_uuid_map_put(&own, sorted.key, &own);
     }
     for (size_t i = 0; i < names->outcomes.count; i++)
         if (evd_uuid_map_get(&own, names->outcomes.sorted[i].term.key) != NULL)
-            evd_buffer_add(&found, &names->outcomes.reported[i], sizeof(struct evd_term));
-    return (struct evd_terms){(struct evd_term *)found.bytes, found.size_bytes / sizeof(struct evd_term)};
+            *EVD_LIST_APPEND(arena, found) = names->outcomes.reported[i];
+    return found;
 }
 
 struct evd_texts evd_analysis_outcome_names(const struct evd_sorted_names *names,

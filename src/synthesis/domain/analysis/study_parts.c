@@ -59,9 +59,7 @@ static size_t list_subgroups(const struct division *division, struct evd_study_p
             continue;
         const struct evd_subgroup subgroup = is_by_arm ? evd_subgroup_of_arm(rules, &study->arms[i])
                                                        : evd_subgroup_of_result(rules, study->id, &study->results[i]);
-        if (evd_uuid_map_get(&seen, subgroup.term.key) != NULL) continue;
-        evd_uuid_map_put(&seen, subgroup.term.key, parts);
-        parts[count++].subgroup = subgroup;
+        if (evd_uuid_map_add(&seen, subgroup.term.key)) parts[count++].subgroup = subgroup;
     }
     return count;
 }

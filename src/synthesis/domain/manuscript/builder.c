@@ -3,6 +3,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/base/printable.h"
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/manuscript/left_out.h"
 
 #include <assert.h>
@@ -14,10 +15,6 @@ enum { EXPECTED_SOURCES = 1024, LETTERS = 26 };
 
 _Static_assert(EVD_MANUSCRIPT_BYTES / EVD_MIB == 32, "EVD_MANUSCRIPT_IS_FULL and TOO_MUCH_DISCARDED name this limit");
 _Static_assert(EVD_SMALL_BLOCK_BYTES / EVD_KIB == 64, "TOO_MUCH_DISCARDED names this limit");
-
-/* A list grows whenever its count is a power of two, so it needs no capacity. */
-#define APPEND(arena, list)                                                                                            \
-    ((list).items = grow((arena), (list).items, (list).count, sizeof *(list).items), &(list).items[(list).count++])
 
 /* The runs of a paragraph, caption, cell or note. Schemas declare each such list as a type of its own. */
 struct runs {
@@ -53,13 +50,6 @@ struct evd_builder {
     size_t discarded_bytes;            /* of blocks that were left out; the arena still holds them */
     struct evd_manuscript_run ignored; /* stands for the runs after an overflow */
 };
-
-static void *grow(struct evd_arena *arena, void *items, size_t count, size_t item_bytes) {
-    if ((count & (count - 1)) != 0) return items;
-    void *larger = evd_arena_alloc(arena, (count == 0 ? 1 : 2 * count) * item_bytes);
-    if (count > 0) memcpy(larger, items, count * item_bytes);
-    return larger;
-}
 
 /* Why the present block cannot take that much more, or NULL. */
 static const char *overflow_of(const struct evd_builder *builder, size_t more_bytes) {
@@ -98,25 +88,11 @@ static bool is_discarding(const struct evd_builder *builder) {
     return builder->overflow != NULL && !is_in_caption(builder);
 }
 
-static struct evd_text format_text(struct evd_arena *arena, const char *format, va_list arguments)
-    __attribute__((format(printf, 2, 0)));
-
-static struct evd_text format_text(struct evd_arena *arena, const char *format, va_list arguments) {
-    va_list again;
-    va_copy(again, arguments);
-    int size_bytes = vsnprintf(NULL, 0, format, again);
-    va_end(again);
-    assert(size_bytes >= 0);
-    char *bytes = evd_arena_alloc(arena, (size_t)size_bytes + 1);
-    (void)vsnprintf(bytes, (size_t)size_bytes + 1, format, arguments);
-    return (struct evd_text){bytes, (size_t)size_bytes};
-}
-
 #define FORMAT_TEXT(text, builder, format)                                                                             \
     do {                                                                                                               \
         va_list arguments;                                                                                             \
         va_start(arguments, format);                                                                                   \
-        (text) = is_discarding(builder) ? EVD_TEXT("") : format_text((builder)->arena, (format), arguments);           \
+        (text) = is_discarding(builder) ? EVD_TEXT("") : evd_text_vprint((builder)->arena, (format), arguments);       \
         va_end(arguments);                                                                                             \
     } while (0)
 
@@ -124,7 +100,7 @@ static struct evd_text format_text(struct evd_arena *arena, const char *format, 
 
 static struct evd_manuscript_block *add_block(struct evd_builder *builder, enum evd_block_kind kind) {
     assert(builder->section != NULL);
-    struct evd_manuscript_block *block = APPEND(builder->arena, builder->section->blocks);
+    struct evd_manuscript_block *block = EVD_LIST_APPEND(builder->arena, builder->section->blocks);
     *block = (struct evd_manuscript_block){.kind = evd_name_of((int)kind), .is_supplement = builder->is_supplement};
     return block;
 }
@@ -137,8 +113,7 @@ static struct evd_manuscript_run *append_run(struct evd_builder *builder, enum e
     }
     const struct runs runs = builder->runs;
     if (!admit(builder, sizeof **runs.items + text.size_bytes) && is_discarding(builder)) return &builder->ignored;
-    *runs.items = grow(builder->arena, *runs.items, *runs.count, sizeof **runs.items);
-    struct evd_manuscript_run *run = &(*runs.items)[(*runs.count)++];
+    struct evd_manuscript_run *run = EVD_ARRAY_APPEND(builder->arena, *runs.items, *runs.count);
     *run = (struct evd_manuscript_run){.kind = evd_name_of((int)kind),
                                        .text = kind == EVD_RUN_LINE_BREAK ? EVD_TEXT("\n") : copy_line(builder, text)};
     // cppcheck-suppress returnDanglingLifetime ; items points outside the struct
@@ -252,7 +227,7 @@ static struct evd_reference_fields *printable_fields(struct evd_builder *builder
 }
 
 static int64_t add_reference(struct evd_builder *builder, struct evd_manuscript_reference work) {
-    struct evd_manuscript_reference *listed = APPEND(builder->arena, builder->manuscript->references);
+    struct evd_manuscript_reference *listed = EVD_LIST_APPEND(builder->arena, builder->manuscript->references);
     *listed = (struct evd_manuscript_reference){.number = (int64_t)builder->manuscript->references.count,
                                                 .text = line_of(builder, work.text),
                                                 .study = work.study,
@@ -306,7 +281,7 @@ static size_t width_of(const struct evd_manuscript_row *row) {
 static void pad_rows(struct evd_arena *arena, struct evd_manuscript_row *rows, size_t count, size_t columns) {
     for (struct evd_manuscript_row *row = rows; count > 0; row++, count--)
         for (size_t width = width_of(row); width < columns; width++)
-            *APPEND(arena, row->cells) = (struct evd_manuscript_cell){0};
+            *EVD_LIST_APPEND(arena, row->cells) = (struct evd_manuscript_cell){0};
 }
 
 static void begin_block(struct evd_builder *builder) {
@@ -319,7 +294,7 @@ static void begin_block(struct evd_builder *builder) {
 /* It needs no room, so that nothing is left out unnamed. */
 static void add_left_out(struct evd_builder *builder, struct evd_manuscript_run gap) {
     struct evd_manuscript_block *block = add_block(builder, EVD_BLOCK_PARAGRAPH);
-    *APPEND(builder->arena, block->runs) = gap;
+    *EVD_LIST_APPEND(builder->arena, block->runs) = gap;
     builder->size_bytes += sizeof gap + gap.text.size_bytes;
 }
 
@@ -391,14 +366,14 @@ struct evd_manuscript_table *evd_builder_table(struct evd_builder *builder, cons
 void evd_builder_head(struct evd_builder *builder) {
     assert(builder->table != NULL && builder->table->rows.count == 0);
     end_runs(builder);
-    builder->row = APPEND(builder->arena, builder->table->head);
+    builder->row = EVD_LIST_APPEND(builder->arena, builder->table->head);
     *builder->row = (struct evd_manuscript_row){0};
 }
 
 struct evd_manuscript_row *evd_builder_row(struct evd_builder *builder) {
     assert(builder->table != NULL);
     end_runs(builder);
-    builder->row = APPEND(builder->arena, builder->table->rows);
+    builder->row = EVD_LIST_APPEND(builder->arena, builder->table->rows);
     *builder->row = (struct evd_manuscript_row){0};
     return builder->row;
 }
@@ -406,7 +381,7 @@ struct evd_manuscript_row *evd_builder_row(struct evd_builder *builder) {
 void evd_builder_spanning_cell(struct evd_builder *builder, size_t columns) {
     assert(builder->row != NULL && columns > 0);
     end_runs(builder);
-    struct evd_manuscript_cell *cell = APPEND(builder->arena, builder->row->cells);
+    struct evd_manuscript_cell *cell = EVD_LIST_APPEND(builder->arena, builder->row->cells);
     *cell = (struct evd_manuscript_cell){.span = columns > 1 ? (int64_t)columns : 0};
     builder->runs = RUNS_OF(cell->runs);
     int64_t width = (int64_t)width_of(builder->row);
@@ -451,9 +426,10 @@ static struct evd_text mark_of(struct evd_builder *builder, struct evd_text give
         if (evd_text_equal(note->runs.items[0].text, text)) return note->mark;
         marked++;
     }
-    struct evd_manuscript_footnote *note = APPEND(builder->arena, table->footnotes);
+    struct evd_manuscript_footnote *note = EVD_LIST_APPEND(builder->arena, table->footnotes);
     *note = (struct evd_manuscript_footnote){.mark = letters_of(marked, builder->arena)};
-    *APPEND(builder->arena, note->runs) = (struct evd_manuscript_run){.kind = evd_name_of(EVD_RUN_TEXT), .text = text};
+    *EVD_LIST_APPEND(builder->arena, note->runs) =
+        (struct evd_manuscript_run){.kind = evd_name_of(EVD_RUN_TEXT), .text = text};
     return note->mark;
 }
 
@@ -470,7 +446,7 @@ void evd_builder_footnote(struct evd_builder *builder, struct evd_text text) {
 void evd_builder_table_note(struct evd_builder *builder) {
     assert(builder->table != NULL);
     end_runs(builder);
-    struct evd_manuscript_footnote *note = APPEND(builder->arena, builder->table->footnotes);
+    struct evd_manuscript_footnote *note = EVD_LIST_APPEND(builder->arena, builder->table->footnotes);
     *note = (struct evd_manuscript_footnote){0};
     builder->runs = RUNS_OF(note->runs);
 }
@@ -494,7 +470,7 @@ struct evd_manuscript_figure *evd_builder_figure(struct evd_builder *builder, co
 static void add_page(struct evd_builder *builder, struct evd_text svg) {
     assert(builder->figure != NULL);
     size_t number = builder->figure->pages.count + 1;
-    *APPEND(builder->arena, builder->figure->pages) = (struct evd_manuscript_page){
+    *EVD_LIST_APPEND(builder->arena, builder->figure->pages) = (struct evd_manuscript_page){
         .file = number == 1 ? evd_text_print(builder->arena, "figure-%zu.svg", builder->figure_count)
                             : evd_text_print(builder->arena, "figure-%zu-%zu.svg", builder->figure_count, number),
         .svg = svg};
@@ -516,7 +492,7 @@ struct evd_manuscript_section *evd_builder_section(struct evd_builder *builder, 
     end_block(builder);
     builder->unit = (struct evd_counted_unit){0};
     builder->is_supplement = false;
-    builder->section = APPEND(builder->arena, builder->manuscript->sections);
+    builder->section = EVD_LIST_APPEND(builder->arena, builder->manuscript->sections);
     *builder->section = (struct evd_manuscript_section){
         .id = evd_text_copy(builder->arena, evd_text_from(id)), .level = level, .title = copy_line(builder, title)};
     builder->size_bytes += title.size_bytes;

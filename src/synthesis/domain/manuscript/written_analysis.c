@@ -134,10 +134,6 @@ static bool is_of_family(struct evd_text arm, const char *name) {
     return evd_text_equal_ignoring_case(evd_arm_family(arm), evd_text_from(name));
 }
 
-static int compare_names(const void *left, const void *right) {
-    return evd_text_compare(*(const struct evd_text *)left, *(const struct evd_text *)right);
-}
-
 /* "Control (Placebo; Warfarin)", or only the name if every study calls its arm that. */
 static const char *side_of(const struct evd_meta_report *report, bool is_control, struct evd_arena *arena) {
     const char *name =
@@ -149,7 +145,7 @@ static const char *side_of(const struct evd_meta_report *report, bool is_control
         if (own.count == 0) continue;
         /* A row's arms are in no stable order. */
         struct evd_text *sorted = evd_arena_copy(arena, own.items, own.count * sizeof *sorted);
-        qsort(sorted, own.count, sizeof *sorted, compare_names);
+        evd_texts_sort((struct evd_texts){sorted, own.count});
         for (size_t at = 0; at < own.count; at++)
             evd_name_list_add_arm(&arms, is_of_family(sorted[at], name) ? evd_text_from(name) : sorted[at], arena);
     }

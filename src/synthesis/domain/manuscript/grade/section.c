@@ -44,9 +44,8 @@ void evd_grade_write_certainty(const struct evd_grade_summary *summary, evd_uuid
             const struct evd_text subgroup = table->definition->rows.items[at].subgroup;
             if (!evd_uuid_equal(row->analysis, analysis) || row->rating == NULL) continue;
             const evd_uuid key = evd_uuid_derive("subgroup", &subgroup, 1);
-            if (evd_uuid_map_get(&written, key) == NULL) write_certainty(row, subgroup, heading, builder);
+            if (evd_uuid_map_add(&written, key)) write_certainty(row, subgroup, heading, builder);
             if (subgroup.size_bytes > 0) evd_builder_paragraph(builder);
-            evd_uuid_map_put(&written, key, builder);
         }
     }
 }

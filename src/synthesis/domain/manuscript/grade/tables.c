@@ -1,4 +1,5 @@
 /* The tables of the summary of findings, each with the paragraph before it. */
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/domain/manuscript/grade/section.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
@@ -106,11 +107,9 @@ static void write_cell(const struct evd_grade_table_view *table, const struct ev
     for (size_t i = 0; i < cell->lines.count; i++)
         evd_builder_print(builder, "%s" EVD_TEXT_FMT, i == 0 ? "" : "\n", EVD_TEXT_ARG(cell->lines.items[i]));
     for (size_t i = 0; i < cell->marks.count; i++) {
-        size_t at = 0;
-        while (at < table->footnotes.count && !evd_text_equal(table->footnotes.items[at].mark, cell->marks.items[i]))
-            at++;
-        assert(at < table->footnotes.count);
-        evd_builder_footnote(builder, table->footnotes.items[at].text);
+        const struct evd_grade_footnote *note = EVD_LIST_FIND(table->footnotes, mark, cell->marks.items[i]);
+        assert(note != NULL);
+        evd_builder_footnote(builder, note->text);
     }
 }
 

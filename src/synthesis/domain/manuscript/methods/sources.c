@@ -46,12 +46,6 @@ static struct source source_of(const struct evd_protocol *protocol, struct evd_f
     return source;
 }
 
-static bool holds(struct sources sources, struct evd_text name) {
-    for (size_t i = 0; i < sources.count; i++)
-        if (evd_text_equal(sources.items[i].name, name)) return true;
-    return false;
-}
-
 static bool is_named(struct evd_text name) {
     return !evd_text_equal(name, EVD_TEXT(EVD_FLOW_NO_LABEL));
 }
@@ -81,7 +75,8 @@ static struct sources sources_of(const struct evd_methods *methods, struct evd_a
         const struct evd_protocol_search *search = &protocol->searches.items[i];
         const struct evd_flow_part part = {.label = evd_flow_label(search->source)};
         bool may_be_earlier = !evd_uuid_is_nil(methods->flow->previous) && search->origin.value != EVD_SEARCH_STATED;
-        if (may_be_earlier || is_of_previous_version(methods, search) || holds(sources, part.label)) continue;
+        if (may_be_earlier || is_of_previous_version(methods, search)) continue;
+        if (EVD_LIST_FIND(sources, name, part.label) != NULL) continue;
         const struct source source = source_of(protocol, part);
         EVD_LIST_PUT(arena, sources, NULL, &source);
     }

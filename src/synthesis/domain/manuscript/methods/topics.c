@@ -1,12 +1,7 @@
 #include "evidenced/synthesis/domain/manuscript/methods/topics.h"
+#include "evidenced/records/list.h"
 
 #include <string.h>
-
-static bool has_sentence(struct evd_sentences sentences, struct evd_sentence sentence) {
-    for (size_t i = 0; i < sentences.count; i++)
-        if (evd_text_equal(sentences.items[i].text, sentence.text)) return true;
-    return false;
-}
 
 /* Its results say that nothing was pooled. So do the methods, if that is true of all. */
 static bool is_moot(struct evd_written_analyses analyses, size_t at, enum evd_meta_topic topic,
@@ -50,7 +45,7 @@ static bool set_sentence(struct evd_analysis_subset *set, struct evd_written_ana
     for (size_t at = 0; at < analyses.count; at++)
         evd_analysis_subset_put(set, at,
                                 is_concerned(analyses, at, topic, group) &&
-                                    has_sentence(analyses.items[at].topics[topic], sentence));
+                                    EVD_LIST_FIND(analyses.items[at].topics[topic], text, sentence.text) != NULL);
     for (size_t at = 0; at < analyses.count; at++) {
         bool holds =
             set->has[at] || !is_concerned(analyses, at, topic, group) || is_unconcerned(&analyses.items[at], topic);

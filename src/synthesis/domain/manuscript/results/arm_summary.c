@@ -12,10 +12,6 @@
 
 enum { MOST_NAMED_ARMS = 4, MOST_LISTED_NUMBERS = 2 };
 
-static void add_item(struct evd_buffer *out, const char *separator, struct evd_text text) {
-    evd_buffer_print(out, "%s" EVD_TEXT_FMT, out->size_bytes > 0 ? separator : "", EVD_TEXT_ARG(text));
-}
-
 static int order_of(struct evd_text a, struct evd_text b) {
     const int order = evd_name_order(a, b);
     return order != 0 ? order : evd_text_compare(a, b);
@@ -50,10 +46,10 @@ struct evd_text evd_distinct_values_text(struct evd_texts values, bool are_numbe
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 64);
     const bool is_range = are_numbers && count > MOST_LISTED_NUMBERS;
-    if (is_range) add_item(&out, separator, range_of(distinct, count, arena));
+    if (is_range) evd_buffer_add_item(&out, separator, range_of(distinct, count, arena));
     for (size_t i = 0; !is_range && i < count; i++)
-        add_item(&out, separator, distinct[i]);
-    if (has_gap && count > 0) add_item(&out, separator, EVD_TEXT("not recorded"));
+        evd_buffer_add_item(&out, separator, distinct[i]);
+    if (has_gap && count > 0) evd_buffer_add_item(&out, separator, EVD_TEXT("not recorded"));
     return evd_buffer_text(&out);
 }
 
@@ -144,7 +140,7 @@ static const char *size_text(struct evd_arm_size size, struct evd_arena *arena) 
 }
 
 static void add_arm(struct evd_buffer *out, struct evd_text name, const char *remark) {
-    add_item(out, "; ", name);
+    evd_buffer_add_item(out, "; ", name);
     if (remark[0] != '\0') evd_buffer_print(out, " (%s)", remark);
 }
 

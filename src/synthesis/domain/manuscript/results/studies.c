@@ -1,6 +1,7 @@
 /* The table of characteristics, and the excluded reports. */
 #include "evidenced/synthesis/domain/manuscript/results/studies.h"
 
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 #include "evidenced/synthesis/domain/results/characteristics.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
@@ -67,10 +68,6 @@ bool evd_described_form_init(struct evd_described_form *described, const struct 
     return true;
 }
 
-static int compare_names(const void *a, const void *b) {
-    return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
-}
-
 struct sized_results {
     const struct evd_result **items;
     size_t count;
@@ -131,13 +128,9 @@ static struct evd_text arms_of(struct evd_described_form *described, const struc
 static struct evd_text names_of(struct evd_described_form *described, const struct evd_result_study *study,
                                 const struct evd_dataset_question *unit, struct evd_arena *scratch) {
     const struct evd_texts names = evd_characteristic_names(&study->elements, unit, scratch);
-    qsort(names.items, names.count, sizeof *names.items, compare_names);
+    evd_texts_sort(names);
     if (unit->measure == EVD_MEASURE_ARM && names.count > 0) return arms_of(described, study, names, scratch);
-    struct evd_buffer out;
-    evd_buffer_init(&out, scratch, 64);
-    for (size_t i = 0; i < names.count; i++)
-        evd_buffer_print(&out, "%s" EVD_TEXT_FMT, i > 0 ? "; " : "", EVD_TEXT_ARG(names.items[i]));
-    return evd_buffer_text(&out);
+    return evd_texts_join(names, "; ", scratch);
 }
 
 static bool is_numeric(const struct evd_result_column *column) {
