@@ -37947,6 +37947,9 @@ components:
         assumedCorrelation:
           type: boolean
           description: Its `rowCorrelation` is still the one that the import assumed, so changing it is no amendment.
+        composedNames:
+          $ref: "#/components/schemas/ComposedNames"
+          description: The parts of its names.
     AnalysisArm:
       type: object
       description: "One side's numbers as they are pooled: combined, converted, and divided by any design effect."
@@ -43033,6 +43036,35 @@ components:
         - keepCounted
         - needsUpdating
         - notCounted
+    ComposedName:
+      type: object
+      description: Such a name. It follows a rename of this outcome only.
+      required:
+        - name
+        - outcome
+      properties:
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The display name.
+        outcome:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its id is in the definition's `ids`.
+    ComposedNames:
+      type: object
+      description: "The names in an analysis that begin with an outcome: its title, its chosen results and its `biasResults`."
+      required:
+        - items
+      properties:
+        items:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/ComposedName"
+          description: This page.
     ConclusionChange:
       type: object
       description: A row of the summary of findings whose conclusion differs, is new or is no longer drawn.
@@ -49075,6 +49107,11 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: The times of the pooled results, or else the row's follow-up.
+        lastTime:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The longest of the results' times that is a duration. Absent in a version saved before 0.9.0.
         subgroup:
           type: string
           maxLength: 20000

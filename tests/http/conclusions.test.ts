@@ -37,6 +37,7 @@ test('a version stores its conclusions, and the same ones are unchanged', async 
     comparator: 'Placebo',
     outcome: 'Pain at 8 weeks',
     time: '8 weeks',
+    lastTime: '8 weeks',
   });
   const { conclusions, unchangedConclusions } = await changes();
   assert.deepEqual([conclusions, unchangedConclusions], [undefined, 1]);

@@ -82,6 +82,12 @@ test('a new trial is a finding in an analysis whose outcome stayed apart, until 
   assert.deepEqual(findingsOf(await results()), []);
 });
 
+test('a bracket in the file’s own title makes no namesake', async () => {
+  const { results, addTrial } = await imported(ASPIRIN, { ...ASPIRIN, name: 'Mortality (total)' });
+  await addTrial('Aspirin', [1, 10]);
+  assert.deepEqual(findingsOf(await results()), []);
+});
+
 test('the labels under a plot say whether its event is wanted', async () => {
   const { outcomes } = await imported(ASPIRIN, { ...HEPARIN, name: 'Cure', favoursRight: true });
   assert.deepEqual(

@@ -714,8 +714,9 @@ test('an outcome that is given the name of another stays apart from it, and is a
 test('a row of findings follows its arm when the name of that is corrected', async () => {
   const made = await sorted([death], [trial(died(20, 40))]);
   const analysisId = await made.analyse('Death', 'RR', { subgroupsWithin: 'arm' });
-  await rate(made, { outcome: 'Death', analysisId, subgroup: 'Drug' });
+  await rate(made, { outcome: 'Death: Drug', analysisId, subgroup: 'Drug' });
   await made.renameArms(0, { Drug: 'Aspirin' });
   const [row] = await findingRows(made);
+  assert.equal(row!.outcome, 'Death: Aspirin');
   assert.deepEqual([row!.problem, row!.state, Number(row!.pooled?.estimate)], [undefined, 'current', 0.5]);
 });

@@ -86,6 +86,7 @@ static evd_uuid write_form(struct evd_call *call, const struct evd_stage_setup *
                                    .questions = {given->form->questions.items, given->form->questions.count}};
     struct evd_form_version *version = EVD_NEW(arena, struct evd_form_version);
     *version = evd_form_version_of(call, &draft, 1);
+    if (given->form->imported != NULL) version->imported_titles = given->form->imported->imported_titles;
     const struct evd_definition *definition = evd_namespaces_assign(version, *published, arena);
     published->items = evd_list_put(arena, published->items, &published->count, sizeof(void *), NULL, &definition);
     EVD_INSERT_RECORD(call, form, &form);

@@ -41,6 +41,7 @@
  *   - Names are equal if they differ only in case and outer spaces (evd_name_key).
  *   - Records from 0.7.0 or earlier have no ids. They get them on each read, from the outcome that had the name when it
  *     was written. If two outcomes have had that name, the result is marked as doubtful for a person to check.
+ *   - A name that begins with an outcome, such as "Pain, 6 weeks", is taken apart once (synthesis's composed.h).
  *   - No rule looks an id up by a past name. tools/arch-check lets only the folders called identity include
  *     name_history.h.
  */
@@ -190,6 +191,12 @@ static void add_options(struct evd_glossary *glossary, const struct evd_form_ver
         const struct evd_question_option *option = &question->options.items[i];
         add_entry(glossary, version, question, option, lists_outcomes && option->outcome == NULL ? own : scope,
                   scratch);
+    }
+    for (size_t i = 0; lists_outcomes && i < version->imported_titles.count; i++) {
+        const struct evd_question_option *title = &version->imported_titles.items[i];
+        struct evd_glossary_entry *entry =
+            evd_uuid_map_get(&glossary->by_id, evd_glossary_id(version->form, question->id, title->id));
+        if (entry != NULL) entry->imported_title = evd_text_copy(glossary->arena, title->label);
     }
 }
 

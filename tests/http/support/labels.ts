@@ -15,10 +15,11 @@ const FIRST: Record<Kind, string[]> = {
   option: ['Hospital', 'Home', 'Clinic'],
   unit: ['mm', 'minutes'],
 };
+/** These contain the separators of composed names. */
 const SPARE: Record<Kind, string[]> = {
-  outcome: ['Fever', 'Nausea'],
-  option: ['School', 'Ward'],
-  unit: ['cm'],
+  outcome: ['Fever, severe', 'Nausea at night', 'Cough at rest, dry'],
+  option: ['School, rural', 'Ward at sea'],
+  unit: ['cm, at rest'],
 };
 
 export class Labels {
@@ -49,7 +50,8 @@ export class Labels {
   /** Replaces each present label by the id in angle brackets. An outdated label stays, or gets another's id. */
   masked = (text: string): string => {
     const ids = new Map(this.all.map((each) => [this.printed(each).toLowerCase(), each.id]));
-    return text.replace(/\w+(?: \((?:removed|typed)\))?/g, (word) => {
+    const labels = [...Object.values(SPARE).flat(), String.raw`\w+`].join('|');
+    return text.replace(new RegExp(String.raw`(?:${labels})(?: \((?:removed|typed)\))?`, 'gi'), (word) => {
       const id = ids.get(word.toLowerCase());
       return id === undefined ? word : `<${id}>`;
     });

@@ -79,6 +79,9 @@ operations:
     description: Returns every table with its numbers, texts and ratings, all from one cut, and proposes a table for each comparison that has none.
     response: {tables: [], proposals: [{title: Ibuprofen compared with placebo, definition: *definition}], methods: [], currentCount: 0, unratedCount: 0, outdatedCount: 0}
 
+members:
+  composedNames: The parts of its names.
+
 types:
   create_grade_table_request:
     description: A new table.
@@ -234,6 +237,8 @@ types:
       outcome: For the row's `outcomePhrase`.
       intervention: For the table's `interventionPhrase`. Absent if nothing is compared.
       comparator: Likewise, for its `comparatorPhrase`.
+  composed_names: {description: "The names in an analysis that begin with an outcome: its title, its chosen results and its `biasResults`."}
+  composed_name: {description: Such a name. It follows a rename of this outcome only., members: {outcome: "Its id is in the definition's `ids`."}}
   grade_conclusion:
     description: What a rated row concludes. A version stores it, and the changes compare it.
     members:
@@ -248,6 +253,7 @@ types:
       outcome: The row's name for it.
       event: What the numbers count, if that is named.
       time: The times of the pooled results, or else the row's follow-up.
+      lastTime: The longest of the results' times that is a duration. Absent in a version saved before 0.9.0.
       subgroup: Absent for the total.
       estimate: The estimate as the sentence rounds it, which the changes compare. Only for a row with an analysis and without a `size`.
       resultKeys: Digests of some of its results. Under another time or subgroup, a conclusion that shares one has only been relabelled.

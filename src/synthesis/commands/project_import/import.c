@@ -153,7 +153,8 @@ static void write_stages(struct evd_call *call, const struct evd_review_source *
     full_text.agreement = &strict;
     struct evd_form_setup form = {.capacity = &(struct evd_capacity){.target = 2, .imported_suffices = true},
                                   .questions = {version->questions.items, version->questions.count},
-                                  .consensus = true};
+                                  .consensus = true,
+                                  .imported = version};
     struct evd_stage_setup stages[EVD_IMPORTED_STAGES] = {
         [EVD_IMPORTED_SCREENING] = {.name = EVD_TEXT("Title and abstract"), .profile = &screening},
         [EVD_IMPORTED_FULL_TEXT] = {.name = EVD_TEXT("Full text"), .profile = &full_text},

@@ -80,6 +80,7 @@ struct evd_candidate {
     double rank;                 /* of its time; infinite unless that counts */
     struct evd_text name, label; /* what tells it from other experiments, and from all other candidates */
     struct evd_text description; /* of its treated arm's result */
+    struct evd_text shown_as;    /* the label without what is "Not specified", and without its end */
     struct evd_text label_end;   /* the part of an estimate's label that has its covariates or numbers */
     evd_uuid subject;            /* equal for twins: see candidate_twins.c */
     bool has_twin;
@@ -176,7 +177,7 @@ bool evd_candidate_is_among_sexes(const struct evd_candidate *candidate, const s
                                   size_t count);
 
 /** Neither holds the other, as "Experiment 1" holds "Experiment 1, men". */
-bool evd_names_are_disjoint(struct evd_term a, struct evd_term b);
+bool evd_names_are_disjoint(struct evd_group a, struct evd_group b);
 
 /** Its participants, or its person-time. */
 double evd_candidate_size(const struct evd_candidate *candidate);

@@ -28,11 +28,6 @@ static bool rename_arm(const struct evd_study_data *study, const struct evd_stud
     return true;
 }
 
-static bool ends_with(struct evd_text text, struct evd_text end) {
-    return text.size_bytes > end.size_bytes && end.size_bytes > 0 &&
-           evd_text_equal((struct evd_text){text.bytes + text.size_bytes - end.size_bytes, end.size_bytes}, end);
-}
-
 /* Was this its label, with that description? The label may be from before its covariates were entered. */
 static bool had_label(const struct evd_candidate *candidate, struct evd_text label, struct evd_text description,
                       int64_t at_ms, struct evd_arena *scratch) {
@@ -42,10 +37,6 @@ static bool had_label(const struct evd_candidate *candidate, struct evd_text lab
                  count = arms * comparators * name_count(candidate->stratum);
     if (count == 1 && evd_text_equal(description, candidate->description) && evd_text_equal(candidate->label, label))
         return true;
-    if (ends_with(label, candidate->label_end))
-        label.size_bytes -= candidate->label_end.size_bytes;
-    else if (candidate->has_twin)
-        return false;
     bool has_label = false;
     for (size_t i = 0; !has_label && i < count; i++) {
         const struct evd_arena_mark mark = evd_arena_mark(scratch);
@@ -57,7 +48,8 @@ static bool had_label(const struct evd_candidate *candidate, struct evd_text lab
             !rename_arm(study, &earlier.stratum, i / arms / comparators, at_ms, &copies[2]))
             continue;
         evd_candidate_describe(&earlier, scratch);
-        has_label = evd_text_equal(earlier.label, label);
+        has_label = evd_text_equal(evd_names_join(earlier.label, "", candidate->label_end, scratch), label) ||
+                    (!candidate->has_twin && evd_text_equal(earlier.label, label));
         evd_arena_rewind(scratch, mark);
     }
     return has_label;

@@ -166,8 +166,8 @@ static struct evd_obstacle reporting_arms(const struct search *search, enum evd_
             evd_result_eligibility(&search->placed, result) != eligibility)
             continue;
         struct evd_text name = arm == NULL || (arm->list == EVD_UNNAMED_ARMS && restrictions->are_of_results)
-                                   ? evd_names_join(result->outcome.name, ", ", result->subgroup.name, arena)
-                                   : evd_names_join(arm->experiment.name, ", ", arm->name.name, arena);
+                                   ? evd_names_join(result->outcome.name, ", ", result->subgroup.term.name, arena)
+                                   : evd_names_join(arm->experiment.term.name, ", ", arm->name.name, arena);
         if (restrictions->are_of_results) {
             if (evd_analysis_time_of_result(search->rules, search->study->id, result).status == EVD_TIME_EXCLUDED)
                 continue;
@@ -275,7 +275,7 @@ struct evd_text evd_study_result_kind(const struct evd_study_result *result, str
 void evd_candidate_describe(struct evd_candidate *candidate, struct evd_arena *arena) {
     const struct evd_study_result *result = candidate->first;
     const struct evd_text none = EVD_TEXT(""), dose = candidate->has_other_doses ? candidate->dose->name.name : none;
-    candidate->name = evd_names_join(result->subgroup.name, ", ",
+    candidate->name = evd_names_join(result->subgroup.term.name, ", ",
                                      candidate->stratum == NULL ? none : candidate->stratum->name.name, arena);
     const struct evd_text parts[] = {result->outcome.name,
                                      result->time.name,
@@ -287,8 +287,11 @@ void evd_candidate_describe(struct evd_candidate *candidate, struct evd_arena *a
                                      result->unit.name,
                                      evd_name_text(&evd_names_score_type, evd_name_of(result->score)),
                                      candidate->description};
-    for (size_t i = 0; i < EVD_COUNT_OF(parts); i++)
+    for (size_t i = 0; i < EVD_COUNT_OF(parts); i++) {
         candidate->label = evd_names_join(candidate->label, ", ", parts[i], arena);
+        if (i == 0 || !evd_time_is_unstated(parts[i]))
+            candidate->shown_as = evd_names_join(candidate->shown_as, ", ", parts[i], arena);
+    }
 }
 
 static bool reports_outcome(const struct search *search, const struct evd_study_arm *arm) {

@@ -1,17 +1,17 @@
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/synthesis/domain/analysis/pooling.h"
-#include "evidenced/synthesis/domain/identity/composed.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/results/vocabulary.h"
 
 #include <assert.h>
 #include <math.h>
 
-static bool holds(struct evd_term whole, struct evd_term part) {
-    return evd_term_is_empty(whole) || evd_terms_equal(whole, part) || evd_name_holds(whole.name, part.name);
+static bool holds(struct evd_group whole, struct evd_group part) {
+    return evd_term_is_empty(whole.term) || evd_terms_equal(whole.term, part.term) ||
+           (part.outer != NULL && holds(whole, *part.outer));
 }
 
-bool evd_names_are_disjoint(struct evd_term a, struct evd_term b) {
+bool evd_names_are_disjoint(struct evd_group a, struct evd_group b) {
     return !holds(a, b) && !holds(b, a);
 }
 
@@ -121,12 +121,6 @@ const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analys
     return NULL;
 }
 
-static void apply_choice(struct evd_candidates eligible, const struct evd_analysis_choice *choice,
-                         struct evd_arena *arena) {
-    for (size_t i = 0; i < eligible.count; i++)
-        eligible.items[i]->is_selected |= evd_candidate_is_chosen(eligible.items[i], choice, arena);
-}
-
 /*
  * Twins were unusable up to release 0.6.0, and an arm's described rows up to 0.8.0, so another result of the study was
  * pooled. It keeps its row until somebody chooses. Returns whether any twin waits.
@@ -201,9 +195,9 @@ static void add_options(struct evd_analysis_study *study, struct evd_candidates 
     }
 }
 
-/* Selects those without a rival, and lists the others as options. False unless the choice settles all of these. */
-static bool settle(struct evd_candidates eligible, struct evd_candidates *options) {
-    bool is_settled = true;
+/* Selects those without a rival, and lists the others as options. The choice must settle all of these. */
+static struct evd_obstacle settle(struct evd_candidates eligible, struct evd_candidates *options) {
+    struct evd_obstacle obstacle = {.reason = EVD_POOLED};
     for (size_t i = 0; i < eligible.count; i++) {
         struct evd_candidate *each = eligible.items[i];
         bool has_rival = false, is_decided = each->is_selected;
@@ -213,25 +207,14 @@ static bool settle(struct evd_candidates eligible, struct evd_candidates *option
             has_rival = true;
             is_decided |= rival->is_selected;
             /* Only a person can tell that two subgroups share nobody. */
-            if (each->is_selected && rival->is_selected)
-                is_settled &= evd_names_are_disjoint(each->first->subgroup, rival->first->subgroup);
+            if (each->is_selected && rival->is_selected &&
+                !evd_names_are_disjoint(each->first->subgroup, rival->first->subgroup))
+                obstacle.detail = EVD_TEXT("One of the chosen results includes the participants of another.");
         }
         if (has_rival) options->items[options->count++] = each;
         each->is_selected |= !has_rival;
-        is_settled &= is_decided || !has_rival;
+        if ((has_rival && !is_decided) || obstacle.detail.size_bytes > 0) obstacle.reason = EVD_UNPOOLED_NEEDS_CHOICE;
     }
-    return is_settled;
-}
-
-static struct evd_obstacle needs_choice(struct evd_candidates eligible) {
-    struct evd_obstacle obstacle = {.reason = EVD_UNPOOLED_NEEDS_CHOICE};
-    for (size_t i = 0; i < eligible.count; i++)
-        for (size_t j = 0; eligible.items[i]->is_selected && j < i; j++) {
-            const struct evd_candidate *a = eligible.items[i], *b = eligible.items[j];
-            if (b->is_selected && evd_candidates_compete(a, b) &&
-                !evd_names_are_disjoint(a->first->subgroup, b->first->subgroup))
-                obstacle.detail = EVD_TEXT("One of the chosen results includes the participants of another.");
-        }
     return obstacle;
 }
 
@@ -400,12 +383,13 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
     const struct evd_candidates eligible = eligible_among(candidates, rules);
     if (eligible.count == 0) return nearest_obstacle(candidates);
     struct evd_candidates options = {.items = EVD_NEW_ARRAY(rules->arena, struct evd_candidate *, eligible.count)};
-    apply_choice(eligible, choice, rules->arena);
+    for (size_t i = 0; i < eligible.count; i++)
+        eligible.items[i]->is_selected |= evd_candidate_is_chosen(eligible.items[i], choice, rules->arena);
     for (size_t i = 0; i < eligible.count; i++)
         select_everybody(eligible.items[i], eligible);
-    bool is_settled = settle(eligible, &options);
+    const struct evd_obstacle unsettled = settle(eligible, &options);
     add_options(study, options, rules->arena);
-    if (!is_settled) return needs_choice(eligible);
+    if (unsettled.reason != EVD_POOLED) return unsettled;
     for (size_t i = 0; rules->asks_change && i < eligible.count; i++)
         if (eligible.items[i]->is_selected && eligible.items[i]->is_unknown_change)
             return unknown_change(eligible.items[i], rules->arena);

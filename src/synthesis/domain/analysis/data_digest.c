@@ -72,7 +72,7 @@ static void take_arm(struct evd_sha256_running *running, const struct evd_study_
 static void add_arm(struct evd_sha256_running *running, const struct evd_form_data *form,
                     const struct evd_study_data *study, struct evd_study_arm arm) {
     take_text(running, &arm.name.name);
-    take_text(running, &arm.experiment.name);
+    take_text(running, &arm.experiment.term.name);
     take_arm(running, study, &arm.control);
     for (size_t i = 0; i < arm.identity.count; i++) {
         add_text(running, arm.identity.names[i].term.name);
@@ -81,6 +81,7 @@ static void add_arm(struct evd_sha256_running *running, const struct evd_form_da
     }
     add_traits(running, arm.traits, form->moderator_count);
     arm.identity.names = NULL;
+    arm.experiment.outer = NULL;
     arm.traits = NULL;
     ADD(running, arm);
 }
@@ -96,13 +97,15 @@ static void add_appraisal(struct evd_sha256_running *running, const struct evd_f
     }
     row.judgements = NULL;
     row.outcomes = NULL;
+    row.subjects.items = NULL;
     ADD(running, row);
 }
 
 static void add_result(struct evd_sha256_running *running, const struct evd_form_data *form,
                        const struct evd_study_data *study, struct evd_study_result result) {
-    struct evd_text *texts[] = {&result.outcome.name, &result.time.name,    &result.subgroup.name, &result.unit.name,
-                                &result.printed,      &result.adjusted_for, &result.description};
+    struct evd_text *texts[] = {&result.outcome.name, &result.time.name, &result.subgroup.term.name,
+                                &result.unit.name,    &result.printed,   &result.adjusted_for,
+                                &result.description};
     assert(result.numbers == NULL);
     evd_sha256_add(running, &study->id, sizeof study->id);
     for (size_t i = 0; i < EVD_COUNT_OF(texts); i++)
@@ -112,6 +115,7 @@ static void add_result(struct evd_sha256_running *running, const struct evd_form
     add_array(running, result.convertible, sizeof *result.convertible);
     add_traits(running, result.traits, form->moderator_count);
     result.convertible = NULL;
+    result.subgroup.outer = NULL;
     result.traits = NULL;
     ADD(running, result); /* `estimate_flag` points to a constant */
 }

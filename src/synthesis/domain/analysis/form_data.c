@@ -44,6 +44,10 @@ static struct evd_term copy_name(const struct copying *copying, struct evd_text 
     return copy_term(copying, evd_term_of(name, copying->scratch));
 }
 
+static struct evd_group copy_group(const struct copying *copying, struct evd_text name) {
+    return evd_group_of(copy_name(copying, name), copying->arena, copying->scratch);
+}
+
 static void add_traits(const struct copying *copying, const struct evd_element *element, struct evd_trait *traits) {
     const struct evd_form_data *form = copying->form;
     for (size_t at = 0; at < element->answer_count; at++)
@@ -111,7 +115,7 @@ static void copy_arms(struct copying *copying) {
         if (arm == NULL) continue;
         arm->name = copy_name(copying, element->name);
         arm->identity = evd_arm_identity_of(elements, element, copying->arena, copying->scratch);
-        arm->experiment = copy_name(copying, experiment_of(element, copying->scratch));
+        arm->experiment = copy_group(copying, experiment_of(element, copying->scratch));
         arm->list = (size_t)(element->parent - elements->items);
         if (copying->form->has_arm_moderators) arm->traits = traits_of(copying, element);
         if (evd_element_measured(element, EVD_MEASURE_CONTROL, EVD_ANSWER_BOOLEAN, &value) == 1)
@@ -306,7 +310,7 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
         .arm = arm_of(copying, found->arm),
         .outcome = copy_term(copying, outcome_of(copying, &from->subject)),
         .time = copy_term(copying, evd_term_of_time(from->subject.time, scratch)),
-        .subgroup = copy_name(copying, evd_names_join(from->subject.subgroup, ", ", group, scratch)),
+        .subgroup = copy_group(copying, evd_names_join(from->subject.subgroup, ", ", group, scratch)),
         .unit = copy_name(copying, values[EVD_MEASURE_SCALE]),
         .estimate_type = estimated == NULL ? 0 : (int)estimated->stored,
         .estimate_flag = estimated == NULL ? NULL : estimated->flag,
@@ -381,6 +385,7 @@ static void copy_bias(const struct copying *copying, const struct evd_result_stu
         *kept = evd_appraised_result_of(tool, row, copying->data->keeps_sources, copying->arena);
         kept->name =
             copy_name(copying, evd_bias_row_title(row)).name; /* every judgement of a repeated result applies */
+        kept->subjects = evd_judged_subjects_of(kept->name, copying->arena, copying->scratch);
         evd_appraised_result_locate(kept, copying->elements, row->element, copying->found, copying->found_count,
                                     copying->arena);
     }

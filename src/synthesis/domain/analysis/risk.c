@@ -41,8 +41,8 @@ static bool is_table_pooled(const struct evd_analysis_rules *rules, const struct
 
 static bool names_pooled(const struct evd_analysis_rules *rules, evd_uuid study, const struct evd_appraised_result *row,
                          struct evd_candidates pooled) {
-    struct evd_judged_subject subject = {0};
-    while (evd_judged_subject_next(rules, row, &subject)) {
+    struct evd_judged_subject subject;
+    for (size_t at = 0; evd_judged_subject_next(rules, row, &at, &subject);) {
         const struct evd_analysed_time time = evd_analysis_time(rules, study, subject.time);
         if (is_pooled(rules, study, subject.outcome, subject.has_time ? &time : NULL, pooled)) return true;
     }

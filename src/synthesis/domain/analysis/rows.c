@@ -186,7 +186,7 @@ static struct evd_pooled_row detail_of(struct evd_analysis_rows *rows, const str
         if (is_new) detail.times.items[detail.times.count++] = name;
     }
     const struct evd_study_result *first = source->items[0]->first;
-    const struct evd_text entered[] = {evd_uuid_part(&first->time.key), evd_uuid_part(&first->subgroup.key),
+    const struct evd_text entered[] = {evd_uuid_part(&first->time.key), evd_uuid_part(&first->subgroup.term.key),
                                        evd_uuid_part(&first->variant)};
     detail.reported_as =
         evd_uuid_derive("reportedAs", entered, EVD_COUNT_OF(entered) - evd_uuid_is_nil(first->variant));
@@ -222,15 +222,17 @@ static struct evd_meta_row row_of(const struct evd_analysis_rows *rows, const st
 
 /* `result` is the member's own, or one that its change is calculated from. Accepts NULL. */
 static void add_source(struct evd_analysis_row *view, const struct evd_candidate_member *member,
-                       const struct evd_study_result *result, struct evd_text label, struct evd_arena *arena) {
+                       const struct evd_study_result *result, const struct evd_candidate *of, struct evd_arena *arena) {
     if (result == NULL) return;
     const char *side = member->side == EVD_SIDE_INTERVENTION ? "intervention" : "comparator";
-    if (result != member->result) label = evd_names_join(result->outcome.name, ", ", result->time.name, arena);
-    view->sources.items[view->sources.count++] =
-        (struct evd_analysis_source){.part = evd_text_from(result->type == EVD_RESULT_ESTIMATE ? "effect" : side),
-                                     .arm = result->arm == NULL ? ((struct evd_text){0}) : result->arm->name.name,
-                                     .result = label,
-                                     .numbers = {result->numbers, result->number_count}};
+    const struct evd_text timed = evd_names_join(result->outcome.name, ", ", result->time.name, arena);
+    const bool is_own = result == member->result;
+    view->sources.items[view->sources.count++] = (struct evd_analysis_source){
+        .part = evd_text_from(result->type == EVD_RESULT_ESTIMATE ? "effect" : side),
+        .arm = result->arm == NULL ? ((struct evd_text){0}) : result->arm->name.name,
+        .result = is_own ? of->label : timed,
+        .shown_as = is_own ? evd_names_join(of->shown_as, "", of->label_end, arena) : timed,
+        .numbers = {result->numbers, result->number_count}};
 }
 
 static struct evd_analysis_row view_of(const struct evd_meta_row *row, const struct source *source,
@@ -246,9 +248,9 @@ static struct evd_analysis_row view_of(const struct evd_meta_row *row, const str
     view.sources.items = EVD_NEW_ARRAY(arena, struct evd_analysis_source, result_count_of(source));
     for (size_t i = 0; i < source->count; i++)
         for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next) {
-            add_source(&view, each, each->result, source->items[i]->label, arena);
-            add_source(&view, each, each->baseline, source->items[i]->label, arena);
-            add_source(&view, each, each->final, source->items[i]->label, arena);
+            add_source(&view, each, each->result, source->items[i], arena);
+            add_source(&view, each, each->baseline, source->items[i], arena);
+            add_source(&view, each, each->final, source->items[i], arena);
         }
     return view;
 }
@@ -283,7 +285,8 @@ static struct evd_text experiment_name(const struct evd_candidate *candidate, st
         arms[each->side] = evd_names_join(arms[each->side], " + ", each->result->arm->name.name, arena);
         if (each->result->comparator != NULL) arms[1 - each->side] = each->result->comparator->name.name;
     }
-    return evd_names_join(candidate->first->subgroup.name, ", ", evd_names_join(arms[0], " v ", arms[1], arena), arena);
+    return evd_names_join(candidate->first->subgroup.term.name, ", ", evd_names_join(arms[0], " v ", arms[1], arena),
+                          arena);
 }
 
 /* The subgroup of participants to which the row is limited, unless its heading names that. */

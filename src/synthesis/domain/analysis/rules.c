@@ -2,9 +2,9 @@
 
 #include "domain/forms/answer_bound.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
-#include "evidenced/synthesis/domain/identity/composed.h"
 #include "evidenced/synthesis/domain/results/physical_unit.h"
 #include "synthesis/domain/analysis/direction.h"
+#include "synthesis/domain/analysis/namesakes.h"
 #include "synthesis/domain/results/vocabulary.h"
 
 #include <assert.h>
@@ -273,8 +273,10 @@ bool evd_subgroup_means_everybody(struct evd_text name) {
 }
 
 struct evd_term evd_study_result_participants(const struct evd_study_result *result, struct evd_arena *arena) {
-    const struct evd_text experiment = result->arm == NULL ? EVD_TEXT("") : result->arm->experiment.name;
-    return evd_term_of(evd_name_after(result->subgroup.name, experiment), arena);
+    const struct evd_group *outer = result->arm == NULL ? NULL : &result->subgroup;
+    while (outer != NULL && !evd_terms_equal(outer->term, result->arm->experiment.term))
+        outer = outer->outer;
+    return outer == NULL ? result->subgroup.term : evd_term_of(outer->inner, arena);
 }
 
 struct evd_term evd_analysis_participants(const struct evd_analysis_rules *rules,
@@ -319,6 +321,7 @@ static void index_outcomes(struct evd_analysis_rules *rules) {
     const struct evd_texts names = definition->outcomes;
     rules->named_outcomes = EVD_NEW_ARRAY(rules->arena, struct evd_term, names.count);
     rules->outcomes = map_for(names.count, rules->arena);
+    rules->namesakes = map_for(names.count, rules->arena);
     for (size_t i = names.count; i-- > 0;) {
         rules->named_outcomes[i] =
             evd_named_outcome(EVD_NAMED_IDS(definition), definition->form, names.items[i], rules->arena);
@@ -326,6 +329,8 @@ static void index_outcomes(struct evd_analysis_rules *rules) {
             &rules->outcomes,
             evd_sorted_name_find(&rules->names.outcomes, evd_uuid_nil(), rules->named_outcomes[i]).term.key,
             &names.items[i]);
+        evd_uuid_map_put(&rules->namesakes, evd_namesake_key(rules->glossary, rules->named_outcomes[i], rules->arena),
+                         &names.items[i]);
     }
     if (names.count == 1) rules->only_outcome = rules->named_outcomes[0];
     rules->outcome_bits = outcome_bits_of(rules);
@@ -382,6 +387,10 @@ static void index_lists(struct evd_analysis_rules *rules) {
     for (size_t i = 0; i < definition->bias_results.count; i++)
         evd_uuid_map_put(&rules->bias_results, evd_term_of(definition->bias_results.items[i], rules->arena).key,
                          &definition->bias_results.items[i]);
+    const struct evd_analysis_conversions *conversions = definition->conversions;
+    rules->signs = map_for(conversions == NULL ? 0 : conversions->signs.count, rules->arena);
+    for (size_t i = 0; conversions != NULL && i < conversions->signs.count; i++)
+        evd_uuid_map_put(&rules->signs, conversions->signs.items[i].study, &conversions->signs.items[i]);
     for (size_t i = 0; i < definition->changes.count; i++)
         evd_uuid_map_put(&rules->changes, definition->changes.items[i].study, &definition->changes.items[i]);
     for (size_t i = definition->subgroups.count; i-- > 0;) {
@@ -396,14 +405,6 @@ static void index_lists(struct evd_analysis_rules *rules) {
         for (size_t at = 0; at < each->includes.count; at++)
             index_other_spellings(rules, each->includes.items[at], each);
     }
-}
-
-static void index_signs(struct evd_analysis_rules *rules) {
-    const struct evd_analysis_conversions *conversions = rules->definition->conversions;
-    const size_t count = conversions == NULL ? 0 : conversions->signs.count;
-    rules->signs = map_for(count, rules->arena);
-    for (size_t i = 0; i < count; i++)
-        evd_uuid_map_put(&rules->signs, conversions->signs.items[i].study, &conversions->signs.items[i]);
 }
 
 static void find_subgroup_question(struct evd_analysis_rules *rules) {
@@ -455,7 +456,6 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
     index_outcomes(&rules);
     index_times(&rules);
     index_lists(&rules);
-    index_signs(&rules);
     evd_moderators_add_values(&rules.moderators, &rules, bias_form);
     rules.restrictions = evd_restrictions_of(definition, rules.moderators);
     find_subgroup_question(&rules);

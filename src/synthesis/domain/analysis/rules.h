@@ -26,7 +26,7 @@ struct evd_analysis_rules {
     struct evd_sorted_names names;
     struct evd_sorted_arms arms;
     /* To the items of the sorting and the definition. Outcomes and times have the keys of the review's own names. */
-    struct evd_uuid_map outcomes, times, scales, changes, signs, subgroups, bias_results;
+    struct evd_uuid_map outcomes, times, scales, changes, signs, subgroups, bias_results, namesakes;
     struct evd_uuid_map directions; /* of subgroups by outcome or scale: to the benefit_direction of their results */
     struct evd_term unit;
     struct evd_term *named_outcomes; /* parallel to the definition's outcomes */

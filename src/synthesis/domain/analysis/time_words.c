@@ -69,7 +69,7 @@ const char *evd_time_set_words(const struct evd_time_set *set, struct evd_arena 
     return text;
 }
 
-const char *evd_title_find_time(const char *title, struct evd_text time) {
+struct evd_text evd_title_find_time(const char *title, struct evd_text time) {
     static const struct evd_text at = EVD_TEXT_INIT(" at "), bracket = EVD_TEXT_INIT(" (");
     for (const char *space = strchr(title, ' '); space != NULL && time.size_bytes > 0; space = strchr(space + 1, ' ')) {
         const struct evd_text rest = evd_text_from(space);
@@ -80,9 +80,10 @@ const char *evd_title_find_time(const char *title, struct evd_text time) {
         const char *end = start + time.size_bytes;
         const bool is_whole =
             is_bracketed ? *end == ')' : *end == '\0' || strchr(",;:)", *end) != NULL || strncmp(end, " (", 2) == 0;
-        if (is_whole && evd_text_equal_ignoring_case((struct evd_text){start, time.size_bytes}, time)) return start;
+        const struct evd_text found = {start, time.size_bytes};
+        if (is_whole && evd_text_equal_ignoring_case(found, time)) return found;
     }
-    return NULL;
+    return EVD_TEXT("");
 }
 
 const char *evd_title_replace_time(const char *title, struct evd_text stated, const char *times,
@@ -119,16 +120,11 @@ struct evd_meta_time evd_meta_time_of(struct evd_text name) {
         .name = name, .has_days = follow_up.kind == EVD_FOLLOW_UP_DAYS, .days = follow_up.length};
 }
 
-const char *evd_finding_times(const struct evd_pooling *pooling, struct evd_text subgroup, struct evd_arena *arena) {
-    const struct evd_time_set set = times_of_finding(pooling, subgroup, arena);
-    return evd_time_set_words(&set, arena);
-}
-
 /* One of the listed times, or a duration or a baseline after " at ". Empty if there are none. */
 static struct evd_text stated_time(const char *name, struct evd_texts listed) {
     for (size_t i = 0; i < listed.count; i++) {
-        const char *found = evd_title_find_time(name, listed.items[i]);
-        if (found != NULL) return (struct evd_text){found, listed.items[i].size_bytes};
+        const struct evd_text found = evd_title_find_time(name, listed.items[i]);
+        if (found.size_bytes > 0) return found;
     }
     for (const char *at = strstr(name, " at "); at != NULL; at = strstr(at + 1, " at ")) {
         const char *start = at + strlen(" at ");
@@ -150,10 +146,12 @@ struct evd_timed_name evd_finding_timed(struct evd_text name, const struct evd_p
     const char *whole = evd_text_copy(arena, evd_text_trim(name)).bytes, *times = evd_time_set_words(&set, arena);
     const struct evd_text stated = stated_time(whole, pooling->view.analysis->definition->times);
     struct evd_timed_name timed = {.name = name, .times = evd_text_from(times)};
-    timed.states_times = stated.size_bytes > 0 || evd_title_find_time(whole, timed.times) != NULL;
+    if (set.latest != NULL) timed.last_time = set.latest->name;
+    timed.states_times = stated.size_bytes > 0 || evd_title_find_time(whole, timed.times).size_bytes > 0;
     if (stated.size_bytes == 0 || times[0] == '\0') return timed;
     /* An outcome such as "Pain at one week" gives the time of its results that state none. */
-    if (evd_title_find_time(evd_text_copy(arena, pooling->outcome).bytes, stated) != NULL) set.has_unstated = false;
+    if (evd_title_find_time(evd_text_copy(arena, pooling->outcome).bytes, stated).size_bytes > 0)
+        set.has_unstated = false;
     const char *replaced = evd_title_replace_time(whole, stated, times, arena);
     const struct evd_text ending = evd_text_print(arena, ": %s", times);
     /* A proposed name ends in its subgroup, which may be that very time. */

@@ -99,7 +99,7 @@ static void sd_from_test(const struct evd_candidate *candidate, struct evd_arena
 
 static bool is_same_series(const struct evd_study_result *a, const struct evd_study_result *b) {
     return a != b && a->arm == b->arm && evd_terms_equal(a->outcome, b->outcome) &&
-           evd_terms_equal(a->subgroup, b->subgroup) && evd_terms_equal(a->unit, b->unit);
+           evd_terms_equal(a->subgroup.term, b->subgroup.term) && evd_terms_equal(a->unit, b->unit);
 }
 
 /* Nothing says which of an arm's effects of one scale and time a baseline belongs to. */

@@ -117,6 +117,7 @@ static struct evd_conclusion_subject subject_of(const struct evd_evidence *evide
         .outcome = evd_text_trim(timed.name),
         .event = pooling->event,
         .time = timed.times.size_bytes > 0 ? timed.times : evd_text_trim(row->follow_up),
+        .last_time = timed.last_time,
         .subgroup = row->subgroup.size_bytes > 0 ? row->subgroup : pooling->only_subgroup,
         .restriction = pooling->restricted_to,
         .outcome_states_time = timed.states_times,

@@ -4,6 +4,7 @@
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/correlated/head_count.h"
+#include "evidenced/synthesis/domain/identity/findings.h"
 #include "evidenced/synthesis/domain/results/result.h"
 
 #include <assert.h>
@@ -61,9 +62,7 @@ static void follow_renamed_arm(struct evd_evidence *evidence, struct evd_arena *
     while (each != NULL && !evd_text_equal_ignoring_case(each->former, evidence->row->subgroup))
         each = each->next;
     if (each == NULL || subgroup_index(evidence, arena) < evidence->pooling->meta.subgroup_count) return;
-    struct evd_grade_row *row = evd_arena_copy(arena, evidence->row, sizeof *row);
-    row->subgroup = each->name;
-    evidence->row = row;
+    evidence->row = evd_row_with_subgroup(evidence->row, each->name, arena);
 }
 
 /* Returns the problem, or NULL. */

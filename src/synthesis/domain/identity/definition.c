@@ -1,14 +1,8 @@
 #include "synthesis/domain/identity/definition.h"
 
 #include "evidenced/records/list.h"
-#include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
-#include "evidenced/synthesis/domain/identity/composed.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
-
-static struct evd_text after(struct evd_text text, size_t skipped) {
-    return (struct evd_text){text.bytes + skipped, text.size_bytes - skipped};
-}
 
 evd_uuid evd_subgroups_scope(const struct evd_analysis_definition *definition, const struct evd_glossary *glossary) {
     if (definition->subgroups_within.value == EVD_WITHIN_OUTCOME) return evd_outcome_scope(definition->form);
@@ -68,24 +62,6 @@ static void add_heirs(struct evd_analysis_definition *to, struct evd_words *word
     }
 }
 
-/* It follows only where it names one of the analysis's own outcomes. */
-static struct evd_text name_of(const struct evd_analysis_definition *from, const struct evd_analysis_definition *to,
-                               struct evd_arena *arena) {
-    const size_t starts[] = {0, evd_title_number_bytes(from->name)};
-    for (size_t at = 0; at < 2; at++)
-        for (size_t i = 0; i < from->outcomes.count; i++) {
-            const struct evd_text title = after(from->name, starts[at]), old = from->outcomes.items[i];
-            if (evd_text_equal(old, to->outcomes.items[i]) || title.size_bytes < old.size_bytes ||
-                !evd_text_equal_ignoring_case((struct evd_text){title.bytes, old.size_bytes}, old) ||
-                !evd_title_rest_is_time(after(title, old.size_bytes), from))
-                continue;
-            const struct evd_text start =
-                evd_names_join((struct evd_text){from->name.bytes, starts[at]}, "", to->outcomes.items[i], arena);
-            return evd_text_cut(evd_names_join(start, "", after(title, old.size_bytes), arena), EVD_LIMIT_NAME_BYTES);
-        }
-    return from->name;
-}
-
 static void label_outcomes(const struct evd_analysis_definition *from, struct evd_analysis_definition *to,
                            struct evd_words *words, int64_t units_ms) {
     const evd_uuid scope = evd_outcome_scope(from->form);
@@ -96,7 +72,6 @@ static void label_outcomes(const struct evd_analysis_definition *from, struct ev
         to->outcomes.items[i] = evd_words_relabel(words, from->form, scope, from->outcomes.items[i]);
         outcomes[i] = evd_glossary_holder(words->glossary, scope, to->outcomes.items[i], words->arena);
     }
-    to->name = name_of(from, to, words->arena);
     set_unit(to, corrected_unit(from, words, outcomes, units_ms), words->arena);
     if (words->is_old && words->at_ms != EVD_REQUESTED && words->glossary->has_reused_names)
         add_heirs(to, words, outcomes);
@@ -116,30 +91,53 @@ static void label_subgroups(struct evd_analysis_definition *to, struct evd_words
     }
 }
 
-/* Choices. */
+/* Composed names. */
 
-/* The label of a result has its outcome first, and its unit among the parts after that. */
-static struct evd_text relabel_result(struct evd_words *words, evd_uuid form, struct evd_text label, int64_t units_ms) {
-    const struct evd_glossary_entry *outcome = NULL;
-    label = evd_words_relabel_title(words, form, label, evd_rest_ends_label_part, NULL, &outcome);
-    if (outcome == NULL || outcome->first_unit == outcome->last_unit) return label;
-    struct evd_text corrected = {0};
-    for (size_t start = 0, end = 0; start < label.size_bytes; start = end += 2) {
-        while (end < label.size_bytes && !evd_rest_ends_label_part(after(label, end), NULL))
-            end++;
-        struct evd_text part = {label.bytes + start, end - start};
-        if (start > outcome->label.size_bytes)
-            part = evd_entry_corrected_unit(outcome, part, words->at_ms, units_ms, words->arena);
-        const struct evd_text before = corrected;
-        corrected = evd_names_join(before, ", ", part, words->arena);
-    }
-    return corrected;
+/* Notes the parts of one, and returns it. */
+static struct evd_text composed(struct evd_analysis_definition *to, struct evd_title title, size_t most_bytes) {
+    title.text = evd_text_cut(title.text, most_bytes);
+    if (title.outcome.size_bytes > 0 && to->composed->names.count < EVD_LIMIT_ARM_NAMES)
+        to->composed->names.items[to->composed->names.count++] =
+            (struct evd_composed_name){.name = title.text, .outcome = title.outcome};
+    return title.text;
 }
 
-static void label_choice(struct evd_analysis_choice *choice, struct evd_words *words, evd_uuid form, int64_t units_ms,
-                         int64_t chosen_ms) {
+/* It changes only with one of the analysis's own outcomes. People may title it with a former name on purpose. */
+static struct evd_title relabel_name(struct evd_words *words, const struct evd_analysis_definition *from,
+                                     const struct evd_analysis_definition *to) {
+    const struct evd_title title = evd_words_relabel_title(words, to, from->name, EVD_COMPOSED_TITLE);
+    for (size_t i = 0; i < from->outcomes.count; i++)
+        if (evd_text_equal(title.outcome, to->outcomes.items[i]) &&
+            !evd_text_equal(title.outcome, from->outcomes.items[i]))
+            return title;
+    return evd_text_equal(title.text, from->name) ? title : ((struct evd_title){.text = from->name});
+}
+
+/* The label of a result has its outcome first, and its unit as one or several of the parts after that. */
+static struct evd_title relabel_result(struct evd_words *words, const struct evd_analysis_definition *of,
+                                       struct evd_text label, int64_t units_ms) {
+    struct evd_title title = evd_words_relabel_title(words, of, label, EVD_COMPOSED_RESULT);
+    if (title.entry == NULL || title.entry->first_unit == title.entry->last_unit) return title;
+    label = title.text;
+    for (size_t start = title.outcome.size_bytes; start < label.size_bytes; start++)
+        for (size_t end = label.size_bytes;
+             evd_rest_ends_part(evd_text_after(label, start), EVD_COMPOSED_RESULT, of->times) && end > start + 2;
+             end--) {
+            const struct evd_text part = {label.bytes + start + 2, end - start - 2}, rest = evd_text_after(label, end);
+            if (rest.size_bytes > 0 && !evd_rest_ends_part(rest, EVD_COMPOSED_RESULT, of->times)) continue;
+            const struct evd_text unit =
+                evd_entry_corrected_unit(title.entry, part, words->at_ms, units_ms, words->arena);
+            if (unit.bytes == part.bytes) continue;
+            title.text = evd_names_join(evd_names_join((struct evd_text){label.bytes, start}, ", ", unit, words->arena),
+                                        "", rest, words->arena);
+            return title;
+        }
+    return title;
+}
+
+static void label_choice(struct evd_analysis_choice *choice, struct evd_words *words,
+                         struct evd_analysis_definition *of, int64_t units_ms, int64_t chosen_ms) {
     const struct evd_named_ids given = EVD_NAMED_IDS(choice);
-    const bool may_change = words->glossary->has_later_versions || words->at_ms == EVD_REQUESTED;
     EVD_COPY_LIST(words->arena, choice->results);
     choice->ids.items = EVD_NEW_ARRAY(words->arena, struct evd_named_id, choice->results.count);
     choice->ids.count = choice->results.count;
@@ -148,7 +146,7 @@ static void label_choice(struct evd_analysis_choice *choice, struct evd_words *w
         struct evd_text *label = &choice->results.items[i];
         for (size_t at = 0; at < given.count; at++)
             if (evd_text_equal(given.items[at].name, *label)) *own = given.items[at];
-        if (may_change) *label = relabel_result(words, form, *label, units_ms);
+        *label = composed(of, relabel_result(words, of, *label, units_ms), EVD_LIMIT_RESULT_NAME_BYTES);
         own->name = *label;
         if (evd_uuid_is_nil(own->id) && own->at == 0) own->at = chosen_ms;
     }
@@ -160,13 +158,19 @@ struct evd_analysis_definition *evd_definition_labelled(const struct evd_analysi
     label_outcomes(from, to, words, units_ms);
     label_subgroups(to, words);
     words->doubts = NULL; /* the rest repeats the outcomes */
+    size_t most = 1 + to->bias_results.count;
+    for (size_t i = 0; i < to->choices.count; i++)
+        most += to->choices.items[i].results.count;
+    to->composed = EVD_NEW(words->arena, struct evd_composed_names);
+    to->composed->names.items = EVD_NEW_ARRAY(words->arena, struct evd_composed_name, most);
+    to->name = composed(to, relabel_name(words, from, to), EVD_LIMIT_NAME_BYTES);
     EVD_COPY_LIST(words->arena, to->bias_results);
-    for (size_t i = 0; i < to->bias_results.count; i++)
-        to->bias_results.items[i] = evd_words_relabel_title(words, to->form, to->bias_results.items[i],
-                                                            evd_rest_ends_judged_outcome, NULL, NULL);
+    for (struct evd_text *each = to->bias_results.items; each < to->bias_results.items + to->bias_results.count; each++)
+        *each = composed(to, evd_words_relabel_title(words, to, *each, EVD_COMPOSED_JUDGEMENT),
+                         EVD_LIMIT_RESULT_NAME_BYTES);
     EVD_COPY_LIST(words->arena, to->choices);
     for (size_t i = 0; i < to->choices.count; i++)
-        label_choice(&to->choices.items[i], words, to->form, units_ms, chosen_ms);
+        label_choice(&to->choices.items[i], words, to, units_ms, chosen_ms);
     EVD_WORDS_FINISH(words, to);
     return to;
 }

@@ -1,41 +1,41 @@
 #include "evidenced/synthesis/domain/identity/findings.h"
-#include "evidenced/synthesis/domain/identity/composed.h"
 
+#include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/identity/definition.h"
 
-/* Also where it ends the row's title, as in "Adverse events: Nausea". Returns the title without that ending. */
-static struct evd_text label_subgroup(struct evd_grade_row *row, const struct evd_analysis_definition *analysis,
-                                      struct evd_words *words) {
-    const evd_uuid scope = evd_subgroups_scope(analysis, words->glossary);
-    const struct evd_text old = row->subgroup, title = row->outcome;
-    if (old.size_bytes == 0) return title;
-    if (!evd_uuid_is_nil(scope)) row->subgroup = evd_words_relabel(words, analysis->form, scope, old);
-    const struct evd_text ending = evd_text_print(words->arena, ": " EVD_TEXT_FMT, EVD_TEXT_ARG(old));
-    if (title.size_bytes <= ending.size_bytes) return title;
-    const struct evd_text start = {title.bytes, title.size_bytes - ending.size_bytes};
-    return evd_text_equal((struct evd_text){start.bytes + start.size_bytes, ending.size_bytes}, ending) ? start : title;
+/* The row's title without its subgroup, which may end it, as in "Adverse events: Nausea". */
+static struct evd_text title_start(const struct evd_grade_row *row, struct evd_arena *arena) {
+    const struct evd_text title = row->outcome;
+    const size_t ending_bytes = strlen(": ") + row->subgroup.size_bytes;
+    if (row->subgroup.size_bytes == 0 || title.size_bytes <= ending_bytes ||
+        !evd_title_ends_with_part(title, row->subgroup, arena))
+        return title;
+    return (struct evd_text){title.bytes, title.size_bytes - ending_bytes};
 }
 
-static bool is_analysed(const struct evd_analysis_definition *analysis, const struct evd_glossary_entry *outcome) {
-    for (size_t i = 0; i < analysis->ids.count; i++)
-        if (evd_uuid_equal(analysis->ids.items[i].id, outcome->id)) return true;
-    return false;
+static void retitle(struct evd_grade_row *row, struct evd_text start, struct evd_text subgroup,
+                    struct evd_arena *arena) {
+    if (title_start(row, arena).size_bytes < row->outcome.size_bytes)
+        start = evd_names_join(start, ": ", subgroup, arena);
+    row->outcome = evd_text_cut(start, EVD_LIMIT_NAME_BYTES);
+    row->subgroup = subgroup;
 }
 
-/* The title follows only one of the analysis's own outcomes. */
+const struct evd_grade_row *evd_row_with_subgroup(const struct evd_grade_row *row, struct evd_text subgroup,
+                                                  struct evd_arena *arena) {
+    struct evd_grade_row *copy = evd_arena_copy(arena, row, sizeof *row);
+    retitle(copy, title_start(row, arena), subgroup, arena);
+    return copy;
+}
+
 static void label_row(struct evd_grade_row *row, const struct evd_analysis_definition *analysis,
                       struct evd_words *words) {
-    const struct evd_text start = label_subgroup(row, analysis, words);
-    const size_t ids_bytes = words->out.size_bytes;
-    const struct evd_glossary_entry *outcome = NULL;
-    struct evd_text title =
-        evd_words_relabel_title(words, analysis->form, start, evd_title_rest_is_time, analysis, &outcome);
-    if (outcome != NULL && !is_analysed(analysis, outcome)) {
-        title = start;
-        words->out.size_bytes = ids_bytes;
-    }
-    if (start.size_bytes < row->outcome.size_bytes) title = evd_names_join(title, ": ", row->subgroup, words->arena);
-    row->outcome = evd_text_cut(title, EVD_LIMIT_NAME_BYTES);
+    const evd_uuid scope = evd_subgroups_scope(analysis, words->glossary);
+    const bool is_text = row->subgroup.size_bytes == 0 || evd_uuid_is_nil(scope);
+    const struct evd_text subgroup =
+                              is_text ? row->subgroup : evd_words_relabel(words, analysis->form, scope, row->subgroup),
+                          start = title_start(row, words->arena);
+    retitle(row, evd_words_relabel_title(words, analysis, start, EVD_COMPOSED_TITLE).text, subgroup, words->arena);
     /* A title in a person's own words refers to the analysis. Without any id, the row would be read as an old one. */
     const struct evd_named_id own = {.name = row->outcome, .id = row->analysis};
     if (words->out.size_bytes == 0 && own.name.size_bytes > 0) evd_buffer_add(&words->out, &own, sizeof own);

@@ -109,7 +109,9 @@ struct evd_analysis_plan *evd_plan_labelled(const struct evd_analysis_plan *plan
         struct evd_words words = evd_words_of(glossary, EVD_NAMED_IDS(each->definition), each->at, kept, arena);
         words.doubts = &doubts;
         words.analysis = each->id;
+        words.composed = each->composed;
         each->definition = evd_definition_labelled(each->definition, &words, units_ms, each->at);
+        each->composed = each->definition->composed;
     }
     EVD_COPY_LIST(arena, to->doubts);
     for (size_t i = 0; i < to->doubts.count; i++)
@@ -138,6 +140,7 @@ struct evd_analysis_definition *evd_definition_identify(const struct evd_analysi
     struct evd_uuid_map *kept = typed_names_of(EVD_NAMED_IDS(evd_outcome_sorting_of(naming.plan)), naming.arena);
     if (stored != NULL) evd_typed_names_add(kept, EVD_NAMED_IDS(stored));
     struct evd_words words = evd_words_of(naming.glossary, EVD_NAMED_IDS(request), EVD_REQUESTED, kept, naming.arena);
+    if (stored != NULL) words.composed = stored->composed;
     struct evd_analysis_definition *labelled = evd_definition_labelled(request, &words, 0, naming.now_ms);
     for (size_t i = 0; stored != NULL && i < labelled->choices.count; i++)
         keep_choice_ids(&labelled->choices.items[i], stored, naming.now_ms);
@@ -147,8 +150,10 @@ struct evd_analysis_definition *evd_definition_identify(const struct evd_analysi
 struct evd_analysis_plan *evd_plan_without_ids(const struct evd_analysis_plan *plan, struct evd_arena *arena) {
     struct evd_analysis_plan *copy = evd_arena_copy(arena, plan, sizeof *plan);
     EVD_COPY_LIST(arena, copy->analyses);
-    for (size_t i = 0; i < copy->analyses.count; i++)
-        copy->analyses.items[i].definition = evd_definition_without_ids(copy->analyses.items[i].definition, arena);
+    for (struct evd_analysis *each = copy->analyses.items; each < copy->analyses.items + copy->analyses.count; each++) {
+        each->definition = evd_definition_without_ids(each->definition, arena);
+        each->composed = NULL;
+    }
     memset(&copy->arm_dates, 0, sizeof copy->arm_dates);
     if (plan->outcome_sorting == NULL) return copy;
     copy->outcome_sorting = evd_arena_copy(arena, plan->outcome_sorting, sizeof *plan->outcome_sorting);

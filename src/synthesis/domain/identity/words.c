@@ -114,40 +114,53 @@ void evd_words_add(struct evd_words *words, struct evd_text label, const struct 
     evd_buffer_add(&words->out, &named, sizeof named);
 }
 
-static struct evd_text label_of(struct evd_words *words, evd_uuid form, evd_uuid scope, struct evd_text name,
+static struct evd_text label_of(const struct evd_words *words, evd_uuid form, evd_uuid scope, struct evd_text name,
                                 const struct evd_glossary_entry *entry) {
     if (entry != NULL)
         name = evd_words_label(words, entry, name);
     else if (evd_uuid_equal(scope, evd_outcome_scope(form)))
         name = evd_typed_label(words->glossary, form, evd_typed_text(name), words->arena);
-    if (name.size_bytes > EVD_LIMIT_RESULT_NAME_BYTES) name = evd_text_cut(name, EVD_LIMIT_RESULT_NAME_BYTES);
+    return evd_text_cut(name, EVD_LIMIT_RESULT_NAME_BYTES);
+}
+
+struct evd_text evd_words_relabel(struct evd_words *words, evd_uuid form, evd_uuid scope, struct evd_text name) {
+    const struct evd_glossary_entry *entry = evd_words_find(words, scope, name, true);
+    name = label_of(words, form, scope, name, entry);
     evd_words_add(words, name, entry);
     return name;
 }
 
-struct evd_text evd_words_relabel(struct evd_words *words, evd_uuid form, evd_uuid scope, struct evd_text name) {
-    return label_of(words, form, scope, name, evd_words_find(words, scope, name, true));
+static bool is_among(struct evd_texts labels, struct evd_text label, struct evd_arena *scratch) {
+    for (size_t i = 0; i < labels.count; i++)
+        if (evd_uuid_equal(evd_name_key(labels.items[i], scratch), evd_name_key(label, scratch))) return true;
+    return false;
 }
 
-struct evd_text evd_words_relabel_title(struct evd_words *words, evd_uuid form, struct evd_text title,
-                                        evd_rest_test *accepts, const void *context,
-                                        const struct evd_glossary_entry **ret_entry) {
-    const evd_uuid scope = evd_outcome_scope(form);
+struct evd_title evd_words_relabel_title(struct evd_words *words, const struct evd_analysis_definition *of,
+                                         struct evd_text title, enum evd_composed_kind kind) {
+    const evd_uuid scope = evd_outcome_scope(of->form);
+    const struct evd_text *known = NULL;
+    for (size_t i = 0; words->composed != NULL && known == NULL && i < words->composed->names.count; i++)
+        if (evd_text_equal(words->composed->names.items[i].name, title))
+            known = &words->composed->names.items[i].outcome;
     const size_t starts[] = {0, evd_title_number_bytes(title)};
     for (size_t i = 0; i < (starts[1] == 0 ? 1U : 2U); i++)
         for (size_t end = title.size_bytes; end > starts[i]; end--) {
             const struct evd_text name = {title.bytes + starts[i], end - starts[i]},
                                   rest = {title.bytes + end, title.size_bytes - end};
-            if (!accepts(rest, context)) continue;
+            if (known != NULL ? !evd_text_equal(name, *known) : !evd_rest_ends_part(rest, kind, of->times)) continue;
             const evd_uuid key = evd_name_key(name, words->arena);
             const bool is_typed = has(&words->typed, key) || has(words->kept, key),
                        is_stated =
                            words->is_old || words->at_ms == EVD_REQUESTED || is_typed || has(&words->known, key);
             const struct evd_glossary_entry *entry = is_stated ? evd_words_find(words, scope, name, true) : NULL;
             if (entry == NULL && !is_typed) continue;
-            if (ret_entry != NULL) *ret_entry = entry;
-            const struct evd_text number = {title.bytes, starts[i]}, label = label_of(words, form, scope, name, entry);
-            return evd_names_join(evd_names_join(number, "", label, words->arena), "", rest, words->arena);
+            const struct evd_text number = {title.bytes, starts[i]},
+                                  label = label_of(words, of->form, scope, name, entry);
+            if (kind == EVD_COMPOSED_TITLE && !is_among(of->outcomes, label, words->arena)) continue;
+            evd_words_add(words, label, entry);
+            return (struct evd_title){
+                evd_names_join(evd_names_join(number, "", label, words->arena), "", rest, words->arena), label, entry};
         }
-    return title;
+    return (struct evd_title){.text = title};
 }

@@ -4,6 +4,7 @@
 
 #include "domain/identity/name_history.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/synthesis/domain/identity/composed.h"
 #include "evidenced/synthesis/domain/identity/plan.h"
 
 struct evd_words {
@@ -15,6 +16,7 @@ struct evd_words {
     struct evd_uuid_map typed;       /* those that have an entry without one */
     const struct evd_uuid_map *kept; /* typed texts that other records use, so that they mean no former holder */
     struct evd_buffer out;           /* struct evd_named_id */
+    const struct evd_composed_names *composed; /* as stored, so that they are not taken apart again; may be NULL */
     struct evd_uuid_map written;
     struct evd_buffer *doubts; /* struct evd_doubtful_name; may be NULL */
     evd_uuid analysis;         /* for those */
@@ -43,16 +45,14 @@ void evd_words_add(struct evd_words *words, struct evd_text label, const struct 
 /** All three, for a name in a scope of the form. */
 struct evd_text evd_words_relabel(struct evd_words *words, evd_uuid form, evd_uuid scope, struct evd_text name);
 
-typedef bool evd_rest_test(struct evd_text rest, const void *context);
+struct evd_title {
+    struct evd_text text, outcome;          /* the second is empty if it has none */
+    const struct evd_glossary_entry *entry; /* NULL for a typed outcome */
+};
 
-/**
- * The same for the longest outcome at the start of a title, after which `accepts` takes the rest.
- *
- * ret_entry    that outcome, or NULL; may be NULL
- */
-struct evd_text evd_words_relabel_title(struct evd_words *words, evd_uuid form, struct evd_text title,
-                                        evd_rest_test *accepts, const void *context,
-                                        const struct evd_glossary_entry **ret_entry);
+/** The same for the outcome that begins a composed name of the labelled `of`: the known one, or else the longest. */
+struct evd_title evd_words_relabel_title(struct evd_words *words, const struct evd_analysis_definition *of,
+                                         struct evd_text title, enum evd_composed_kind kind);
 
 #define EVD_WORDS_FINISH(words, record)                                                                                \
     ((record)->ids.count = (words)->out.size_bytes / sizeof(struct evd_named_id),                                      \

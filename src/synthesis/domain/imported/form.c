@@ -11,7 +11,8 @@ struct draft {
     const struct evd_imported_review *review;
     struct evd_arena *arena;
     struct evd_question *questions;
-    size_t count;
+    struct evd_question_option *titles; /* of the listed outcomes */
+    size_t count, title_count;
     struct evd_text section; /* for the next question */
 };
 
@@ -151,11 +152,12 @@ static void list_again(const struct draft *draft, const struct evd_imported_outc
         listed->direction = evd_name_of(0);
 }
 
-static void list_outcomes(const struct draft *draft, struct evd_question *list) {
+static void list_outcomes(struct draft *draft, struct evd_question *list) {
     const struct evd_imported_review *review = draft->review;
     struct evd_question_option *options = EVD_NEW_ARRAY(draft->arena, struct evd_question_option, EVD_LIMIT_OPTIONS);
     struct evd_uuid_map seen;
     size_t count = 0;
+    draft->titles = EVD_NEW_ARRAY(draft->arena, struct evd_question_option, review->outcome_count);
     evd_uuid_map_init(&seen, draft->arena, review->outcome_count + 1);
     for (size_t i = 0; i < review->outcome_count && count + list->options.count < EVD_LIMIT_OPTIONS; i++) {
         const struct evd_imported_outcome *each = &review->outcomes[i];
@@ -176,9 +178,12 @@ static void list_outcomes(const struct draft *draft, struct evd_question *list) 
                                               .event = evd_imported_event_of(each, draft->arena)};
         list_subgroups(draft, i, listed);
         evd_uuid_map_put(&seen, term.key, listed);
-        options[count++] = (struct evd_question_option){
-            .id = evd_text_print(draft->arena, "outcome%zu", i + 1), .label = term.name, .outcome = listed};
+        const struct evd_text id = evd_text_print(draft->arena, "outcome%zu", i + 1);
+        options[count++] = (struct evd_question_option){.id = id, .label = term.name, .outcome = listed};
+        draft->titles[count - 1] =
+            (struct evd_question_option){.id = id, .label = each->title.size_bytes > 0 ? each->title : term.name};
     }
+    draft->title_count = count;
     for (size_t i = 0; i < list->options.count; i++)
         options[count++] = list->options.items[i];
     list->options.items = options;
@@ -329,5 +334,6 @@ struct evd_form_version evd_imported_form(const struct evd_imported_review *revi
     draft.section = EVD_TEXT("The study");
     add_characteristics(&draft, EVD_DESCRIBES_STUDY, (struct evd_text){0});
     add_bias(&draft, add_tables(&draft, tables, table_count));
-    return (struct evd_form_version){.seq = 1, .questions = {draft.questions, draft.count}};
+    return (struct evd_form_version){
+        .seq = 1, .questions = {draft.questions, draft.count}, .imported_titles = {draft.titles, draft.title_count}};
 }

@@ -34,37 +34,38 @@ const char *evd_meta_row_times(const struct evd_meta_report *report, size_t row,
     return evd_time_set_words(&set, arena);
 }
 
-/* The part of the title that names a time of the definition or of a row. Empty if there is none. */
-static struct evd_text time_in(const char *title, const struct evd_meta_report *report) {
-    for (size_t i = 0; i < report->listed_time_count; i++) {
-        const char *found = evd_title_find_time(title, report->listed_times[i]);
-        if (found != NULL) return (struct evd_text){found, report->listed_times[i].size_bytes};
-    }
+/* The part of the typed title that names the pooled times, or a time of the definition or of a row. May be empty. */
+static struct evd_text time_in(const char *title, const char *times, const struct evd_meta_report *report) {
+    struct evd_text found = evd_title_find_time(title, evd_text_from(times));
+    if (times[0] == '\0') return found;
+    for (size_t i = 0; found.size_bytes == 0 && i < report->listed_time_count; i++)
+        found = evd_title_find_time(title, report->listed_times[i]);
     for (size_t row = 0; report->details != NULL && row < report->result->row_count; row++)
-        for (size_t i = 0; i < report->details[row].time_count; i++) {
-            const struct evd_text name = report->details[row].times[i].name;
-            const char *found = evd_title_find_time(title, name);
-            if (found != NULL) return (struct evd_text){found, name.size_bytes};
-        }
-    return EVD_TEXT("");
+        for (size_t i = 0; found.size_bytes == 0 && i < report->details[row].time_count; i++)
+            found = evd_title_find_time(title, report->details[row].times[i].name);
+    return found;
 }
 
-static const char *title_with_times(const struct evd_meta_report *report, struct evd_arena *arena) {
-    const char *title =
-        evd_meta_name(report->title.size_bytes > 0 ? report->title : report->outcome, "Meta-analysis", arena);
-    const char *times = evd_meta_pooled_times(report, arena);
-    if (times[0] == '\0') return title;
-    const char *found = evd_title_find_time(title, evd_text_from(times));
-    const struct evd_text named = found != NULL ? ((struct evd_text){found, strlen(times)}) : time_in(title, report);
-    if (named.size_bytes > 0) return evd_title_replace_time(title, named, times, arena);
-    if (!evd_meta_times_differ(report, true)) return title;
-    if (strpbrk(title, "0123456789(),:;") == NULL && !evd_title_may_state_time(evd_text_from(title), arena))
-        return evd_name_with_time(evd_text_from(title), evd_text_from(times), arena).bytes;
-    return EVD_META_PRINT(arena, "%s (time points: %s)", title, times);
+static const char *typed_title(const struct evd_meta_report *report, struct evd_arena *arena) {
+    return evd_meta_name(report->title.size_bytes > 0 ? report->title : report->outcome, "Meta-analysis", arena);
+}
+
+/* Does evd_meta_title put the pooled times into the typed title? */
+static bool adds_times(const struct evd_meta_report *report, struct evd_arena *arena) {
+    return evd_meta_times_differ(report, true) ||
+           time_in(typed_title(report, arena), evd_meta_pooled_times(report, arena), report).size_bytes > 0;
 }
 
 const char *evd_meta_title(const struct evd_meta_report *report, struct evd_arena *arena) {
-    return evd_title_restricted(evd_text_from(title_with_times(report, arena)), report->restricted_to, arena).bytes;
+    const char *title = typed_title(report, arena), *times = evd_meta_pooled_times(report, arena);
+    const struct evd_text named = time_in(title, times, report);
+    if (named.size_bytes > 0)
+        title = evd_title_replace_time(title, named, times, arena);
+    else if (evd_meta_times_differ(report, true))
+        title = strpbrk(title, "0123456789(),:;") == NULL && !evd_title_may_state_time(evd_text_from(title), arena)
+                    ? evd_name_with_time(evd_text_from(title), evd_text_from(times), arena).bytes
+                    : EVD_META_PRINT(arena, "%s (time points: %s)", title, times);
+    return evd_title_restricted(evd_text_from(title), report->restricted_to, arena).bytes;
 }
 
 bool evd_meta_title_states_sides(const struct evd_meta_report *report, struct evd_arena *arena) {
@@ -74,18 +75,18 @@ bool evd_meta_title_states_sides(const struct evd_meta_report *report, struct ev
                                    evd_name_is_absence_of(report->comparator, report->intervention) &&
                                    !evd_title_has_name(evd_meta_name(report->outcome, "", arena), exposure);
     return evd_title_has_name(
-        evd_meta_title(report, arena),
+        typed_title(report, arena),
         exposure_suffices ? exposure : evd_comparison_name(report->intervention, report->comparator, arena).bytes);
 }
 
 bool evd_meta_title_states_times(const struct evd_meta_report *report, struct evd_arena *arena) {
-    return strstr(evd_meta_title(report, arena), evd_meta_pooled_times(report, arena)) != NULL;
+    return adds_times(report, arena) ||
+           evd_title_has_name(typed_title(report, arena), evd_meta_pooled_times(report, arena));
 }
 
 struct evd_conclusion evd_meta_conclusion(const struct evd_meta_report *report, struct evd_arena *arena) {
     static const int sides[] = {
         [EVD_META_LOWER_IS_BETTER] = EVD_BENEFIT_LOWER, [EVD_META_HIGHER_IS_BETTER] = EVD_BENEFIT_HIGHER};
-    const char *title = evd_meta_title(report, arena); /* it has the restriction */
     const struct evd_text time = evd_text_from(evd_meta_pooled_times(report, arena));
     struct evd_conclusion_subject subject = {.scope = report->scope,
                                              .intervention = report->intervention,
@@ -96,12 +97,13 @@ struct evd_conclusion evd_meta_conclusion(const struct evd_meta_report *report, 
                                              .subgroup = report->only_subgroup,
                                              .restriction = report->restricted_to,
                                              .better = sides[report->direction]};
+    const char *outcome = evd_meta_name(report->outcome, "", arena);
+    subject.outcome_states_time = evd_title_find_time(outcome, time).size_bytes > 0;
     /* A title such as "Primary analysis" cannot stand for the outcome. */
-    if (evd_title_has_name(title, evd_meta_name(report->outcome, "", arena))) {
-        subject.outcome = evd_text_from(title);
+    if (evd_title_has_name(typed_title(report, arena), outcome)) {
+        subject.outcome = evd_text_from(evd_meta_title(report, arena));
         subject.restriction = (struct evd_text){0};
-        subject.outcome_states_time = evd_meta_times_differ(report, true);
+        subject.outcome_states_time = adds_times(report, arena);
     }
-    subject.outcome_states_time |= evd_title_find_time(evd_text_copy(arena, subject.outcome).bytes, time) != NULL;
     return evd_conclusion_of(subject, report->result, &report->result->overall);
 }

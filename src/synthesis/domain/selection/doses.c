@@ -71,7 +71,7 @@ static int compare_candidates(const void *left, const void *right) {
     const struct evd_candidate *a = *(struct evd_candidate *const *)left, *b = *(struct evd_candidate *const *)right;
     const struct evd_text first = a->dose == NULL ? EVD_TEXT("") : a->dose->name.name,
                           second = b->dose == NULL ? EVD_TEXT("") : b->dose->name.name;
-    int order = evd_text_compare(a->first->subgroup.name, b->first->subgroup.name);
+    int order = evd_text_compare(a->first->subgroup.term.name, b->first->subgroup.term.name);
     if (order == 0) order = evd_text_compare(a->first->outcome.name, b->first->outcome.name);
     if (order == 0)
         order = compare_numbers(evd_follow_up_of(a->time.term.name).length, evd_follow_up_of(b->time.term.name).length);

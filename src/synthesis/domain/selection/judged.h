@@ -9,15 +9,8 @@
 void evd_appraised_result_locate(struct evd_appraised_result *row, const struct evd_elements *elements, size_t element,
                                  const struct evd_found_result *results, size_t count, struct evd_arena *arena);
 
-/* One way to read a name such as "Pain", "Pain at 6 weeks" or "Pain, 6 weeks". Starts zeroed. */
-struct evd_judged_subject {
-    struct evd_term outcome, time;
-    bool has_time;
-    size_t outcome_bytes;
-};
-
-/** Goes on to the next reading, with a longer outcome. False after the last. */
-bool evd_judged_subject_next(const struct evd_analysis_rules *rules, const struct evd_appraised_result *row,
-                             struct evd_judged_subject *subject);
+/** The row's next subject, with the id that its outcome has in the analysis's form. `at` starts at 0. */
+bool evd_judged_subject_next(const struct evd_analysis_rules *rules, const struct evd_appraised_result *row, size_t *at,
+                             struct evd_judged_subject *ret_subject);
 
 #endif

@@ -114,7 +114,7 @@ const struct evd_study_arm *evd_deciding_arm(const struct evd_placements *placed
 
 struct evd_result_kind evd_result_kind_of(const struct evd_study_result *result) {
     return (struct evd_result_kind){
-        .subject = {.outcome = result->outcome.key, .time = result->time.key, .subgroup = result->subgroup.key},
+        .subject = {.outcome = result->outcome.key, .time = result->time.key, .subgroup = result->subgroup.term.key},
         .unit = result->unit.key,
         .variant = result->variant,
         .experiment = result->experiment,

@@ -18,7 +18,7 @@ static const struct evd_candidate *candidate_at(const struct linking *linking, s
 
 /* The same in either order. */
 static evd_uuid pair_of(const struct evd_candidate *a, const struct evd_candidate *b) {
-    return evd_assignment_key(a->first->subgroup.key, b->first->subgroup);
+    return evd_assignment_key(a->first->subgroup.term.key, b->first->subgroup.term);
 }
 
 /* Two rows for one effect are pooled only if their subgroups share nobody. That holds for their other rows too. */
@@ -70,7 +70,7 @@ static struct evd_meta_group group_of(const struct linking *linking, const struc
     while (!evd_candidates_share_occasion(own, candidate_at(linking, group.occasion)) ||
            own->dose != candidate_at(linking, group.occasion)->dose)
         group.occasion++;
-    while (!evd_terms_equal(own->first->subgroup, candidate_at(linking, group.subgroup)->first->subgroup))
+    while (!evd_terms_equal(own->first->subgroup.term, candidate_at(linking, group.subgroup)->first->subgroup.term))
         group.subgroup++;
     if (result->participants > 0 && !result->is_asked_in_arm)
         group.size = result->participants / (!is_whole && result->design_effect > 1 ? result->design_effect : 1);
@@ -109,7 +109,7 @@ enum aspect { SUBGROUP, DOSE, CONTROL, OUTCOME, TIME, UNIT, ASPECTS };
 
 static struct evd_term term_of(const struct evd_candidate *candidate, enum aspect aspect) {
     const struct evd_term none = {0};
-    const struct evd_term terms[ASPECTS] = {[SUBGROUP] = candidate->first->subgroup,
+    const struct evd_term terms[ASPECTS] = {[SUBGROUP] = candidate->first->subgroup.term,
                                             [DOSE] = candidate->dose == NULL ? none : candidate->dose->name,
                                             [CONTROL] = candidate->stratum == NULL ? none : candidate->stratum->name,
                                             [OUTCOME] = candidate->first->outcome,

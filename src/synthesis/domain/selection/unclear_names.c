@@ -127,7 +127,7 @@ static bool may_be_part(const struct search *search, const struct evd_study_data
 
 static void check_everybody(const struct search *search, const struct evd_study_data *study) {
     for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
-        if (evd_term_is_empty(each->subgroup) || !is_of_outcome(search, study, each)) continue;
+        if (evd_term_is_empty(each->subgroup.term) || !is_of_outcome(search, study, each)) continue;
         const struct evd_text name = evd_study_result_participants(each, search->arena).name;
         if (!evd_subgroup_means_everybody(name) || !evd_term_is_empty(evd_analysis_participants(search->rules, each)) ||
             !may_be_part(search, study, each, name))
@@ -291,11 +291,11 @@ static bool begins_with_outcome(const struct search *search, struct evd_text nam
 
 static bool names_nothing(const struct search *search, const struct evd_study_data *study,
                           const struct evd_appraised_result *row) {
-    struct evd_judged_subject subject = {0};
+    struct evd_judged_subject subject;
     if (row->name.size_bytes == 0 || row->is_of_table ||
         evd_uuid_map_get(&search->rules->bias_results, evd_term_of(row->name, search->arena).key) != NULL)
         return false;
-    while (evd_judged_subject_next(search->rules, row, &subject))
+    for (size_t at = 0; evd_judged_subject_next(search->rules, row, &at, &subject);)
         if (is_reported(search, study, &subject)) return false;
     return true;
 }

@@ -5,7 +5,7 @@
 #include "evidenced/synthesis/domain/analysis/time_words.h"
 #include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/domain/grade/conclusion.h"
-#include "evidenced/synthesis/domain/identity/composed.h"
+#include "evidenced/synthesis/domain/identity/printed.h"
 #include "synthesis/domain/selection/restrictions.h"
 
 #include <assert.h>
@@ -52,6 +52,7 @@ static void add_subject(struct evd_grade_conclusion *conclusion, const struct ev
     conclusion->outcome = if_any(subject->outcome);
     conclusion->event = if_any(subject->event);
     conclusion->time = if_any(subject->time);
+    conclusion->last_time = if_any(subject->last_time);
     conclusion->subgroup = if_any(subject->subgroup);
 }
 
@@ -199,17 +200,18 @@ static bool have_other_results(const struct evd_grade_conclusion *before, const 
 }
 
 /* In their length or their numbers, or in their names if the results are others too. */
-static bool times_differ(struct evd_text before, struct evd_text after, bool has_other_results,
+static bool times_differ(const struct evd_grade_conclusion *earlier, const struct evd_grade_conclusion *later,
                          struct evd_arena *arena) {
+    const struct evd_text before = earlier->time, after = later->time;
     if (before.size_bytes == 0 || after.size_bytes == 0) return false;
-    const struct evd_meta_time was = evd_meta_time_of(evd_times_end_of(before, arena)),
-                               is = evd_meta_time_of(evd_times_end_of(after, arena));
+    const struct evd_meta_time was = evd_meta_time_of(evd_conclusion_last_time(earlier, arena)),
+                               is = evd_meta_time_of(evd_conclusion_last_time(later, arena));
     if (was.has_days && is.has_days) {
         if (fabs(was.days - is.days) > fmax(was.days, is.days) / 10) return true;
         if (was.name.size_bytes == before.size_bytes && is.name.size_bytes == after.size_bytes) return false;
     }
     return !evd_text_equal(digits_of(before, arena), digits_of(after, arena)) ||
-           (has_other_results && !evd_text_equal_ignoring_case(before, after));
+           (have_other_results(earlier, later) && !evd_text_equal_ignoring_case(before, after));
 }
 
 /* A subgroup that is a time differs as that. */
@@ -236,7 +238,7 @@ static void find_parts(struct evd_conclusion_change *change, struct evd_arena *a
                  {EVD_TEXT("size"), sizes_differ(was->size.value, is->size.value)},
                  {EVD_TEXT("certainty"),
                   was->certainty.value != 0 && is->certainty.value != 0 && was->certainty.value != is->certainty.value},
-                 {EVD_TEXT("time"), times_differ(was->time, is->time, have_other_results(was, is), arena)},
+                 {EVD_TEXT("time"), times_differ(was, is, arena)},
                  {EVD_TEXT("subgroup"), subgroups_differ(was, is)},
                  {EVD_TEXT("restriction"), !evd_uuid_equal(was->restriction, is->restriction)},
                  {EVD_TEXT("wording"), statements_differ(was, is)}};
@@ -301,10 +303,19 @@ static bool compare_claims(struct evd_conclusion_change *change, struct evd_aren
     return false;
 }
 
-static void add_conclusion(struct evd_review_changes *changes, const struct evd_version_rating *earlier,
-                           const struct evd_version_rating *later, struct evd_arena *arena) {
+static void compare_rows(struct evd_review_changes *changes, const struct evd_version_rating *earlier,
+                         const struct evd_version_rating *later, struct evd_arena *arena) {
+    static const struct evd_text none;
     const struct evd_version_rating *row = later != NULL ? later : earlier;
     assert(row != NULL);
+    const struct evd_rating_change rating = {.table = row->table,
+                                             .row = row->row,
+                                             .comparison = row->comparison,
+                                             .outcome = row->outcome,
+                                             .before = earlier == NULL ? none : earlier->certainty,
+                                             .after = later == NULL ? none : later->certainty,
+                                             .is_outdated = later != NULL && later->is_outdated};
+    if (!evd_text_equal(rating.before, rating.after)) changes->ratings.items[changes->ratings.count++] = rating;
     struct evd_conclusion_change change = {.table = row->table,
                                            .row = row->row,
                                            .comparison = row->comparison,
@@ -323,28 +334,7 @@ static void add_conclusion(struct evd_review_changes *changes, const struct evd_
     changes->conclusions.items[changes->conclusions.count++] = change;
 }
 
-static void add_rating(struct evd_review_changes *changes, const struct evd_version_rating *earlier,
-                       const struct evd_version_rating *later) {
-    static const struct evd_text none;
-    const struct evd_version_rating *row = later != NULL ? later : earlier;
-    assert(row != NULL);
-    const struct evd_rating_change change = {.table = row->table,
-                                             .row = row->row,
-                                             .comparison = row->comparison,
-                                             .outcome = row->outcome,
-                                             .before = earlier == NULL ? none : earlier->certainty,
-                                             .after = later == NULL ? none : later->certainty,
-                                             .is_outdated = later != NULL && later->is_outdated};
-    if (!evd_text_equal(change.before, change.after)) changes->ratings.items[changes->ratings.count++] = change;
-}
-
 /* The whole. */
-
-static bool has_recomputed(const struct evd_version_summary *summary) {
-    for (size_t i = 0; i < summary->ratings.count; i++)
-        if (summary->ratings.items[i].is_recomputed) return true;
-    return false;
-}
 
 static struct evd_text note_of(const struct evd_version_summary *before, const struct evd_version_summary *after,
                                struct evd_text name, struct evd_arena *arena) {
@@ -353,7 +343,10 @@ static struct evd_text note_of(const struct evd_version_summary *before, const s
                               "No summary of findings is recorded for “" EVD_TEXT_FMT
                               "”, so its conclusions and their certainty could not be compared.",
                               EVD_TEXT_ARG(name));
-    if (!has_recomputed(before)) return (struct evd_text){0};
+    bool is_recomputed = false;
+    for (size_t i = 0; i < before->ratings.count; i++)
+        is_recomputed |= before->ratings.items[i].is_recomputed;
+    if (!is_recomputed) return (struct evd_text){0};
     return evd_text_print(arena,
                           "The direction and size of the conclusions of “" EVD_TEXT_FMT
                           "” were derived from its data with the current software.",
@@ -368,15 +361,9 @@ void evd_conclusions_compare(const struct evd_version_summary *before, const str
     changes->conclusions.items = EVD_NEW_ARRAY(arena, struct evd_conclusion_change, most);
     changes->conclusions_note = note_of(before, after, changes->from->name, arena);
     if (before->ratings.count == 0) return;
-    for (size_t i = 0; i < after->ratings.count; i++) {
-        const struct evd_version_rating *later = &after->ratings.items[i], *earlier = find_rating(before, later);
-        add_conclusion(changes, earlier, later, arena);
-        add_rating(changes, earlier, later);
-    }
-    for (size_t i = 0; i < before->ratings.count; i++) {
-        const struct evd_version_rating *earlier = &before->ratings.items[i];
-        if (find_rating(after, earlier) != NULL) continue;
-        add_conclusion(changes, earlier, NULL, arena);
-        add_rating(changes, earlier, NULL);
-    }
+    for (size_t i = 0; i < after->ratings.count; i++)
+        compare_rows(changes, find_rating(before, &after->ratings.items[i]), &after->ratings.items[i], arena);
+    for (size_t i = 0; i < before->ratings.count; i++)
+        if (find_rating(after, &before->ratings.items[i]) == NULL)
+            compare_rows(changes, &before->ratings.items[i], NULL, arena);
 }

@@ -36,11 +36,11 @@ static evd_uuid subject_key(const struct evd_study_result *result, const struct 
     const struct evd_study_arm *arm = result->arm == NULL ? &no_arm : result->arm,
                                *comparator = result->comparator == NULL ? &no_arm : result->comparator;
     const struct evd_text parts[] = {evd_uuid_part(&arm->name.key),
-                                     evd_uuid_part(&arm->experiment.key),
+                                     evd_uuid_part(&arm->experiment.term.key),
                                      evd_uuid_part(&comparator->name.key),
                                      evd_uuid_part(&result->outcome.key),
                                      evd_uuid_part(&result->time.key),
-                                     evd_uuid_part(&result->subgroup.key),
+                                     evd_uuid_part(&result->subgroup.term.key),
                                      evd_uuid_part(&result->unit.key),
                                      {(const char *)&result->score, sizeof result->score},
                                      value->question};
@@ -182,7 +182,8 @@ static struct evd_uuid_map index_unchanged(struct numbers after, struct evd_aren
 
 static struct evd_text name_of(const struct evd_study_result *result, struct evd_arena *arena) {
     const struct evd_text time = evd_time_is_unstated(result->time.name) ? EVD_TEXT("") : result->time.name;
-    return evd_names_join(evd_names_join(result->outcome.name, ", ", time, arena), ", ", result->subgroup.name, arena);
+    return evd_names_join(evd_names_join(result->outcome.name, ", ", time, arena), ", ", result->subgroup.term.name,
+                          arena);
 }
 
 /* `copies` may be NULL. */
@@ -190,13 +191,13 @@ static void add_correction(struct evd_buffer *out, struct evd_number_correction 
                            const struct evd_study_result *result, const struct copies *copies) {
     correction.result = name_of(result, out->arena);
     if (result->arm != NULL)
-        correction.arm = evd_names_join(result->arm->experiment.name, ", ", result->arm->name.name, out->arena);
+        correction.arm = evd_names_join(result->arm->experiment.term.name, ", ", result->arm->name.name, out->arena);
     if (copies != NULL) {
         correction.unchanged_in.items = EVD_NEW_ARRAY(out->arena, struct evd_text, copies->count);
         for (size_t i = 0; i < copies->count; i++) {
             struct evd_study_result copy = *copies->items[i];
             /* Another outcome's name is enough to find it, and RevMan's subgroups tend to repeat that name. */
-            if (!evd_terms_equal(copy.outcome, result->outcome)) copy.subgroup = (struct evd_term){0};
+            if (!evd_terms_equal(copy.outcome, result->outcome)) copy.subgroup = (struct evd_group){0};
             correction.unchanged_in.items[correction.unchanged_in.count++] = name_of(&copy, out->arena);
         }
     }

@@ -187,6 +187,11 @@ struct evd_text evd_name_with_range(const char *name, const char *range, struct 
     return evd_title_has_name(name, range) ? evd_text_from(name) : evd_text_print(arena, "%s (%s)", name, range);
 }
 
+bool evd_name_lists(struct evd_text name, struct evd_text part, struct evd_arena *arena) {
+    return evd_text_starts_with(name, evd_text_print(arena, EVD_TEXT_FMT "; ", EVD_TEXT_ARG(part))) ||
+           evd_text_ends_with(name, evd_text_print(arena, "; " EVD_TEXT_FMT, EVD_TEXT_ARG(part)));
+}
+
 bool evd_name_is_pair(const char *name) {
     return strstr(name, " and ") != NULL;
 }

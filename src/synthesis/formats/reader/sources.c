@@ -1,6 +1,6 @@
 /* Each row of each analysis, with the numbers that were extracted for it and their quotes. */
 #include "evidenced/base/array.h"
-#include "evidenced/synthesis/domain/identity/composed.h"
+#include "evidenced/synthesis/domain/identity/printed.h"
 #include "evidenced/synthesis/domain/manuscript/page_notices.h"
 #include "evidenced/synthesis/domain/versions/totals.h"
 #include "evidenced/synthesis/domain/wording/numbers.h"
@@ -51,7 +51,7 @@ static void write_source(struct evd_buffer *out, const struct evd_analysis_sourc
     const struct evd_analysis_number *numbers = source->numbers.items;
     evd_html_markup(out, "<tbody><tr><th scope=\"rowgroup\" colspan=\"3\">");
     if (source->arm.size_bytes > 0) evd_html_text(out, "<bdi>", source->arm, "</bdi>: ");
-    evd_html_text(out, "<bdi>", evd_label_without_unstated_time(source->result, out->arena), "</bdi></th></tr>\n");
+    evd_html_text(out, "<bdi>", evd_source_name(source, out->arena), "</bdi></th></tr>\n");
     for (size_t i = 0, end = 0; i < source->numbers.count; i++) {
         evd_html_text(out, "<tr><th scope=\"row\">", numbers[i].label, "</th>");
         evd_html_text(out, "<td>", numbers[i].value, "</td>");

@@ -465,7 +465,8 @@ static void convert(struct conversion conversion, const char *suffix) {
                                        .outcome_title = name,
                                        .outcome = EVD_REVMAN_COUNT(builder->outcomes, struct evd_imported_outcome)};
     name_arms(&conversion);
-    const struct evd_imported_outcome outcome = outcome_of(&conversion, name);
+    struct evd_imported_outcome outcome = outcome_of(&conversion, name);
+    outcome.title = fitted;
     evd_buffer_add(&builder->outcomes, &outcome, sizeof outcome);
     note_differences(&conversion, &outcome);
     analysis->definition = definition_of(&conversion, &outcome);

@@ -32,7 +32,7 @@ static inline struct evd_trait evd_trait_at(const struct evd_trait *traits, size
 struct evd_study_arm {
     struct evd_term name;
     struct evd_arm_identity identity;
-    struct evd_term experiment;          /* empty: the study as a whole */
+    struct evd_group experiment;
     size_t list;                         /* only arms of one list are compared */
     const struct evd_study_arm *control; /* the one that it names, or NULL */
     bool is_control;
@@ -74,7 +74,8 @@ struct evd_study_result {
     bool is_blank;                          /* nothing is entered, so `type` means nothing */
     const struct evd_study_arm *arm;        /* of an estimate: its treatment. NULL for a single group */
     const struct evd_study_arm *comparator; /* of an estimate */
-    struct evd_term outcome, time, subgroup, unit;
+    struct evd_term outcome, time, unit;
+    struct evd_group subgroup;
     evd_uuid variant; /* these two as in struct evd_result */
     struct evd_text description;
     int64_t effect;                   /* the number that its row states, or 0 */
@@ -114,9 +115,10 @@ struct evd_appraised_result {
     int64_t points, most_points;         /* of a tool that has points */
     struct evd_judged_outcome *outcomes; /* that `name` begins with, at most one of each form */
     size_t outcome_count;
-    size_t first_element, end_element; /* of the table of results that it is in; both 0: it is in none */
-    bool is_of_table;                  /* it judges that table as a whole */
-    bool is_doubtful;                  /* as of a result */
+    struct evd_judged_subjects subjects; /* of `name` */
+    size_t first_element, end_element;   /* of the table of results that it is in; both 0: it is in none */
+    bool is_of_table;                    /* it judges that table as a whole */
+    bool is_doubtful;                    /* as of a result */
 };
 
 struct evd_analysed_tool {

@@ -32,16 +32,16 @@ void evd_time_set_add(struct evd_time_set *set, const struct evd_meta_time *time
 /** "8 weeks", "36 weeks to 3 years" or "1 year or discharge". Empty if no time is stated. */
 const char *evd_time_set_words(const struct evd_time_set *set, struct evd_arena *arena);
 
-/** Where the title has the time in brackets or after " at ", but not within "at 1 year or later". Or NULL. */
-const char *evd_title_find_time(const char *title, struct evd_text time);
+/** Where the title has the time in brackets or after " at ", but not within "at 1 year or later". Or empty. */
+struct evd_text evd_title_find_time(const char *title, struct evd_text time);
 
 /** The title with `times` in place of `stated`, which is such a part of it. */
 const char *evd_title_replace_time(const char *title, struct evd_text stated, const char *times,
                                    struct evd_arena *arena);
 
 struct evd_timed_name {
-    struct evd_text name, times;
-    bool states_times; /* the name says when */
+    struct evd_text name, times, last_time; /* the last is the longest duration, or empty */
+    bool states_times;                      /* the name says when */
 };
 
 /**
@@ -54,9 +54,6 @@ struct evd_timed_name evd_finding_timed(struct evd_text name, const struct evd_p
 /** That name with the analysis's restrictions. */
 struct evd_text evd_finding_name(struct evd_text name, const struct evd_pooling *pooling, struct evd_text subgroup,
                                  struct evd_arena *arena);
-
-/** Those times in words. */
-const char *evd_finding_times(const struct evd_pooling *pooling, struct evd_text subgroup, struct evd_arena *arena);
 
 /** "Pain (Species: Mouse)". Every name of a restricted result has this ending, so that none claims too much. */
 struct evd_text evd_title_restricted(struct evd_text title, struct evd_text restricted_to, struct evd_arena *arena);

@@ -11,6 +11,7 @@
 struct evd_conclusion_subject {
     struct evd_review_scope scope;
     struct evd_text intervention, comparator, outcome, event, time, subgroup, restriction;
+    struct evd_text last_time; /* the longest duration in `time`; may be empty */
     struct {
         struct evd_text intervention, comparator, outcome;
     } phrases;                /* the authors' words for these inside a sentence */

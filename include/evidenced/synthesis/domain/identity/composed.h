@@ -1,49 +1,31 @@
 /*
- * The only module of synthesis that takes apart a name which the product composed. Pure.
+ * Where a composed name, such as "Pain, 6 weeks, mm", can be taken apart. Pure.
  *
- * Released records and requests hold some references only as such a name: an analysis's chosen results,
- * subgroups and `biasResults`, the titles of analyses and rows of findings, the labels and times in a saved version,
- * and the outcomes and answers that an import stored. Their bytes cannot change, so the separators here are a stored
- * format. Give a new reference a structure instead.
+ * Requests, typed answers and the records of 0.8.0 or earlier hold some references only as such a name. composed.c
+ * takes them apart where they are read, and fills in the structure that the rules use: a composed_name, an evd_group
+ * or an evd_judged_subject. So its separators are a stored format. Only this folder may include this header.
  *
- * A `rest` is what follows an outcome's name.
+ * A `rest` is what follows a part, such as the outcome's name.
  */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_IDENTITY_COMPOSED_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_IDENTITY_COMPOSED_H
 
 #include "evidenced/records/dictionary.h"
 
-/** For a title that people wrote: is the rest nothing, or a time? `definition` is an evd_analysis_definition. */
-bool evd_title_rest_is_time(struct evd_text rest, const void *definition);
+static inline struct evd_text evd_text_after(struct evd_text text, size_t skipped_bytes) {
+    return (struct evd_text){text.bytes + skipped_bytes, text.size_bytes - skipped_bytes};
+}
 
 /** Is what follows an outcome in the name of a judgement about a time? In "Death, cardiac" it is part of a name. */
 bool evd_judged_rest_is_time(struct evd_text rest);
 
-/** May an outcome's name end here, in an analysis's `biasResults`? */
-bool evd_rest_ends_judged_outcome(struct evd_text rest, const void *unused);
+enum evd_composed_kind {
+    EVD_COMPOSED_TITLE,    /* of an analysis or a row of findings: one of its own outcomes, and perhaps a time */
+    EVD_COMPOSED_RESULT,   /* the label of a chosen result */
+    EVD_COMPOSED_JUDGEMENT /* one of an analysis's `biasResults` */
+};
 
-/** The size of the " at " or "," with which the rest of a typed name leads to a time, or 0. */
-size_t evd_time_lead_bytes(struct evd_text rest);
-
-/** Does a part of a result's label end here? "Pain, 6 weeks, mm" has three. */
-bool evd_rest_ends_label_part(struct evd_text rest, const void *unused);
-
-/** "Pain" for "Pain, Not specified", where an imported file gives no time. */
-struct evd_text evd_label_without_unstated_time(struct evd_text label, struct evd_arena *arena);
-
-/** "12 weeks" for that, and for the "8 to 12 weeks" of a saved conclusion. */
-struct evd_text evd_times_end_of(struct evd_text times, struct evd_arena *arena);
-
-/** Nested names are joined by commas: "Experiment 1" holds "Experiment 1, men". */
-bool evd_name_holds(struct evd_text whole, struct evd_text part);
-
-/** "men" for "Experiment 1, men" after "Experiment 1". A name that begins otherwise stays as it is. */
-struct evd_text evd_name_after(struct evd_text name, struct evd_text start);
-
-/** An import joins the differing cells of a study's rows, as in "Adults; Children". Is `part` the first or the last? */
-bool evd_name_joins(struct evd_text name, struct evd_text part, struct evd_arena *arena);
-
-/** Without the brackets by which an import told namesakes apart, such as "(Analysis 1.2)". */
-struct evd_text evd_name_without_additions(struct evd_text name);
+/** May a part of such a name end here? `times` are those of the analysis. */
+bool evd_rest_ends_part(struct evd_text rest, enum evd_composed_kind kind, struct evd_texts times);
 
 #endif

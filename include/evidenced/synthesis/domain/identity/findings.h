@@ -14,6 +14,10 @@ struct evd_grade_table *evd_grade_tables_shown(const struct evd_grade_set *set, 
                                                const struct evd_glossary *glossary, bool with_ids,
                                                struct evd_arena *arena);
 
+/** A copy with another name for its subgroup, also in its title. */
+const struct evd_grade_row *evd_row_with_subgroup(const struct evd_grade_row *row, struct evd_text subgroup,
+                                                  struct evd_arena *arena);
+
 struct evd_grade_definition *evd_grade_definition_identify(const struct evd_grade_definition *request,
                                                            struct evd_request_naming naming);
 

@@ -4,12 +4,41 @@
 
 #include "evidenced/domain/forms/elements.h"
 #include "evidenced/domain/identity/glossary.h"
+#include "evidenced/synthesis/domain/analysis/plan.h"
+
+/* An experiment or a subgroup. "Experiment 1, men" lies within "Experiment 1", whether nested or typed that way. */
+struct evd_group {
+    struct evd_term term;          /* empty: the whole study */
+    const struct evd_group *outer; /* the next one that it lies within, or NULL */
+    struct evd_text inner;         /* of an outer group: what the innermost adds to its name, such as "men" */
+};
+
+/** Borrows the term's name. */
+struct evd_group evd_group_of(struct evd_term term, struct evd_arena *arena, struct evd_arena *scratch);
 
 /* An outcome that a judgement names. */
 struct evd_judged_outcome {
     evd_uuid form, id;
     struct evd_text rest; /* of the name, such as " at 6 weeks" */
 };
+
+/* One way to read the name of a judgement, such as "Pain", "Pain at 6 weeks" or "Pain, 6 weeks". */
+struct evd_judged_subject {
+    struct evd_term outcome, time; /* the outcome has its name as it is written there */
+    bool has_time;
+};
+
+struct evd_judged_subjects {
+    struct evd_judged_subject *items;
+    size_t count;
+};
+
+/** Every reading, from the shortest outcome on. No outcome has its key yet. Borrows the name. */
+struct evd_judged_subjects evd_judged_subjects_of(struct evd_text name, struct evd_arena *arena,
+                                                  struct evd_arena *scratch);
+
+/** The title that an outcome had in the imported file, or else its first name. `entry` is NULL for a typed outcome. */
+struct evd_text evd_imported_title_of(const struct evd_glossary_entry *entry, struct evd_text name);
 
 struct evd_element_identity {
     evd_uuid key;     /* the same in later publications */

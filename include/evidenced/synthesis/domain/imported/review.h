@@ -59,6 +59,7 @@ struct evd_imported_arm {
 /* Outcomes with one name are listed once. Some studies may give an SD and others an SE, or analyses may share it. */
 struct evd_imported_outcome {
     struct evd_text name, unit;
+    struct evd_text title; /* the name without what the import added to tell namesakes apart; empty: the name */
     enum evd_outcome_format format;
     enum evd_benefit_direction better;
     bool is_neither_better;     /* as a person has said */

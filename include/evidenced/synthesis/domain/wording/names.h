@@ -97,4 +97,7 @@ bool evd_names_differ_by_slip(struct evd_text a, struct evd_text b);
 /** "blinded studies" for "blinded studies.". An abbreviation keeps its full stop. */
 struct evd_text evd_name_without_stop(struct evd_text name);
 
+/** A file may list several answers in one cell, as in "Adults; Children". Is `part` the first or the last? */
+bool evd_name_lists(struct evd_text name, struct evd_text part, struct evd_arena *arena);
+
 #endif

@@ -131,7 +131,8 @@ static struct evd_grade_number_needed *add_number_needed(struct evd_grade_cells 
         cell->lines.items[cell->lines.count - 1] =
             evd_names_join(cell->lines.items[cell->lines.count - 1], "; ", view.text, arena);
     const char *time = evd_meta_name(evidence->row->follow_up, "", arena);
-    if (time[0] == '\0') time = evd_finding_times(evidence->pooling, evidence->row->subgroup, arena);
+    if (time[0] == '\0')
+        time = evd_finding_timed(EVD_TEXT(""), evidence->pooling, evidence->row->subgroup, arena).times.bytes;
     evd_grade_footnote(
         cells, EVD_GRADE_COLUMN_DIFFERENCE,
         EVD_META_PRINT(

@@ -2,7 +2,6 @@
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/domain/grade/conclusion.h"
-#include "evidenced/synthesis/domain/identity/composed.h"
 #include "evidenced/synthesis/domain/manuscript/meta_correlated.h"
 #include "evidenced/synthesis/domain/manuscript/results/plot_notes.h"
 #include "evidenced/synthesis/domain/manuscript/results/small_studies.h"
@@ -141,7 +140,7 @@ static void add_question(struct facts *facts) {
 static void add_indirectness(struct facts *facts) {
     const struct evd_pooling *pooling = facts->evidence->pooling;
     const struct evd_text subgroup = facts->evidence->row->subgroup;
-    const char *times = evd_finding_times(pooling, subgroup, facts->arena);
+    const struct evd_text times = evd_finding_timed(EVD_TEXT(""), pooling, subgroup, facts->arena).times;
     struct evd_name_list arms[2] = {0}, results = {0};
     for (size_t i = 0; i < pooling->view.rows.count; i++) {
         const struct evd_analysis_row *row = &pooling->view.rows.items[i];
@@ -150,13 +149,12 @@ static void add_indirectness(struct facts *facts) {
             for (size_t at = 0; at < pooling->details[i].arms[side].count; at++)
                 evd_name_list_add_arm(&arms[side], pooling->details[i].arms[side].items[at], facts->arena);
         for (size_t at = 0; at < row->sources.count; at++)
-            evd_name_list_add(&results, evd_label_without_unstated_time(row->sources.items[at].result, facts->arena),
-                              facts->arena);
+            evd_name_list_add(&results, row->sources.items[at].shown_as, facts->arena);
     }
     add_question(facts);
     add_names(facts, compares(facts) ? facts->format->words.treated_arms : "Groups", &arms[0]);
     add_names(facts, facts->format->words.untreated_arms, &arms[1]);
-    if (times[0] != '\0') ADD(facts, "Times: %s", evd_grade_sentence(evd_text_from(times), facts->arena).bytes);
+    if (times.size_bytes > 0) ADD(facts, "Times: %s", evd_grade_sentence(times, facts->arena).bytes);
     add_names(facts, "Reported as", &results);
 }
 

@@ -415,9 +415,9 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
     const struct evd_evidence evidence = evd_uuid_is_nil(stored->analysis)
                                              ? ((struct evd_evidence){0})
                                              : shown_evidence_of(run, table->definition, stored);
-    const struct evd_text outcome = evidence.pooling == NULL
-                                        ? stored->outcome
-                                        : evd_finding_name(stored->outcome, evidence.pooling, stored->subgroup, arena);
+    const struct evd_text outcome = evidence.pooling == NULL ? stored->outcome
+                                                             : evd_finding_name(evidence.row->outcome, evidence.pooling,
+                                                                                evidence.row->subgroup, arena);
     *row = (struct evd_grade_row_view){
         .id = stored->id,
         .outcome = evd_text_cut(outcome, EVD_LIMIT_NAME_BYTES),

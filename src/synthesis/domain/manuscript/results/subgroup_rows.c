@@ -2,7 +2,6 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/synthesis/domain/identity/composed.h"
 #include "evidenced/synthesis/domain/manuscript/meta_size.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
@@ -170,7 +169,7 @@ static struct evd_text measure_of(const struct evd_meta_report *report, struct e
 
 static bool is_joined(const struct evd_meta_result *result, struct evd_text name, struct evd_arena *arena) {
     for (size_t i = 0; i < result->subgroup_count; i++)
-        if (evd_name_joins(name, result->subgroups[i].name, arena)) return true;
+        if (evd_name_lists(name, result->subgroups[i].name, arena)) return true;
     return false;
 }
 

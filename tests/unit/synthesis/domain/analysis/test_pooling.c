@@ -72,7 +72,7 @@ static struct evd_study_result result_of(const struct result *from, const struct
         .comparator = from->comparator > 0 ? &arms[from->comparator - 1] : NULL,
         .outcome = term(from->outcome == NULL ? "Pain" : from->outcome),
         .time = evd_term_of_time(evd_text_from(from->time == NULL ? "week 1" : from->time), &arena),
-        .subgroup = term(from->subgroup),
+        .subgroup = evd_group_of(term(from->subgroup), &arena, &arena),
         .unit = term(from->unit),
         .estimate_type = from->comparator > 0 ? EVD_EFFECT_MD : 0,
         .score = from->score,
@@ -97,11 +97,12 @@ static const struct evd_pooling *pool_copies(const struct example *example, size
         .id = analysis.definition->form, .label = EVD_TEXT("Lee"), .arms = arms, .results = results};
     struct evd_form_data form = {.id = analysis.definition->form, .studies = &study, .study_count = 1};
     for (const struct arm *arm = example->arms; arm->name != NULL; arm++) {
-        arms[study.arm_count++] = (struct evd_study_arm){.name = term(arm->name),
-                                                         .experiment = term(arm->experiment),
-                                                         .list = arm->list,
-                                                         .is_control = arm->name[0] == 'P',
-                                                         .control = arm->control == 0 ? NULL : &arms[arm->control - 1]};
+        arms[study.arm_count++] =
+            (struct evd_study_arm){.name = term(arm->name),
+                                   .experiment = evd_group_of(term(arm->experiment), &arena, &arena),
+                                   .list = arm->list,
+                                   .is_control = arm->name[0] == 'P',
+                                   .control = arm->control == 0 ? NULL : &arms[arm->control - 1]};
         if (strchr("DPS", arm->name[0]) != NULL)
             assignments[sorting.arms.count++] = (struct evd_arm_assignment){
                 .arm = evd_text_from(arm->name), .intervention = {arm->name, arm->name[0] != 'S'}};

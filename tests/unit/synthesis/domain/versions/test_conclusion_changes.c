@@ -37,6 +37,11 @@ START_TEST(another_time_or_subgroup_is_a_change_and_another_label_is_not) {
                                            {"8 weeks", "8 to 36 weeks", "time"}};
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++)
         ck_assert_str_eq(changed_part(benefit_at(cases[i][0], ""), benefit_at(cases[i][1], "")), cases[i][2]);
+    const struct evd_version_summary weeks = benefit_at("12 weeks or discharge", ""),
+                                     months = benefit_at("12 months or discharge", "");
+    weeks.ratings.items[0].conclusion->last_time = EVD_TEXT("12 weeks");
+    months.ratings.items[0].conclusion->last_time = EVD_TEXT("12 months");
+    ck_assert_str_eq(changed_part(weeks, months), "time");
     ck_assert_str_eq(changed_part(benefit_at("", ""), benefit_at("", "Women")), "subgroup");
     ck_assert_str_eq(changed_part(benefit_at("", "Females"), benefit_at("", "Women")), "");
     evd_arena_done(&arena);

@@ -196,6 +196,13 @@ START_TEST(a_title_names_the_times_that_were_pooled) {
         set_times(cases[i].first, cases[i].second);
         ck_assert_str_eq(evd_meta_title(&report, &arena), cases[i].title);
     }
+
+    /* What we add to a title states neither its sides nor its time. */
+    report.restricted_to = evd_text_print(&arena, "Trial: %s; Treated for: 8 weeks",
+                                          evd_comparison_name(report.intervention, report.comparator, &arena).bytes);
+    set_times(&weeks_8, &weeks_8);
+    ck_assert(!evd_meta_title_states_sides(&report, &arena));
+    ck_assert(!evd_meta_title_states_times(&report, &arena));
 }
 END_TEST
 
