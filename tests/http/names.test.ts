@@ -711,6 +711,26 @@ test('an outcome that is given the name of another stays apart from it, and is a
   assert.deepEqual(await made.findings('sameOutcomeName'), []);
 });
 
+test('a choice and a title stay with their outcome when another one is called like their start', async () => {
+  const made = await sorted([death, cure], [trial(died(20, 40), died(10, 40, { scale: 'Per protocol' }))]);
+  const choices = [{ studyId: made.review.studies[0], results: ['Death, 1 year, events'] }];
+  const id = await made.analyse('Death', 'RR', { name: 'Death, 1 year', outcomes: ['Death', 'Cure'], choices });
+  const { composedNames } = (await pooled(made.review, id)).analysis;
+  assert.deepEqual(composedNames!.items, [
+    { name: 'Death, 1 year', outcome: 'Death' },
+    { name: 'Death, 1 year, events', outcome: 'Death' },
+  ]);
+  await made.list([death, named(cure, 'Death, 1 year')]);
+  await update(made, id, { hartungKnapp: true });
+  await made.list([named(death, 'Mortality'), cure]);
+  const { definition } = (await pooled(made.review, id)).analysis;
+  assert.deepEqual(
+    [definition.name, definition.choices![0]!.results],
+    ['Mortality, 1 year', ['Mortality, 1 year, events']],
+  );
+  assert.deepEqual(await estimates(made, id), [0.5]);
+});
+
 test('a row of findings follows its arm when the name of that is corrected', async () => {
   const made = await sorted([death], [trial(died(20, 40))]);
   const analysisId = await made.analyse('Death', 'RR', { subgroupsWithin: 'arm' });

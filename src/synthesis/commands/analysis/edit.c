@@ -93,6 +93,7 @@ static struct evd_analysis_plan next_plan(struct evd_call *call, const struct ed
                                               evd_analysis_keeps_assumed_correlation(stored, edit->definition),
                                           .version = edit->base_version + 1,
                                           .definition = edit->definition,
+                                          .composed = edit->definition == NULL ? NULL : edit->definition->composed,
                                           .actor = call->caller,
                                           .at = call->now_ms};
     next.seq++;
