@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { pooled, proposed } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
 import { counts, hazardRatio, means, Meanings, type Listed, type Study, type Table } from './support/meaning.js';
 
 let daemon: Daemon;
@@ -174,4 +175,13 @@ test('an analysis that was planned earlier names the two sides', async () => {
   await made.post('interventions', { sorting: (await protocolOf(made)).sorting });
   const { rows, intervention } = await pooled(made.review, id);
   assert.deepEqual([intervention, ...rows.map((row) => row.intervention!.events)], ['Gliflozins', '11', '2']);
+});
+
+test('the methods say that each study gave its longest follow-up', async () => {
+  const made = await Meanings.of(daemon, OUTCOMES, THREE);
+  await confirmed(made);
+  assert.match(
+    textOf(await manuscriptOf(made.review), 'synthesis'),
+    /usable data for its comparison and outcome\. Where no time point was set, we took each study.s longest follow-up\./,
+  );
 });

@@ -298,6 +298,15 @@ static bool has_time_point(const struct evd_analysis_definition *definition) {
     return definition->window != NULL;
 }
 
+/* Its window has no limits, and it lists only times that a window cannot place, such as "End of treatment". */
+static bool takes_longest(const struct evd_analysis_definition *definition) {
+    const struct evd_time_window *window = definition->window;
+    for (size_t i = 0; i < definition->times.count; i++)
+        if (evd_follow_up_of(definition->times.items[i]).kind != EVD_FOLLOW_UP_UNKNOWN) return false;
+    return window != NULL && window->from.size_bytes + window->to.size_bytes + window->preferred.size_bytes == 0 &&
+           definition->row_correlation.size_bytes == 0 && definition->subgroups_within.value != EVD_WITHIN_TIME;
+}
+
 struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report *report,
                                                     const struct evd_analysis_result *view,
                                                     const struct evd_figure_renderer *renderer, struct evd_arena *arena,
@@ -316,7 +325,8 @@ struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report
     written.has_unnamed_grouping = report->result->subgroup_count > 1 && evd_meta_grouping(report, scratch)[0] == '\0';
     written.is_restricted = report->restricted_to.size_bytes > 0;
     keep_exclusions(keeping, view, &out);
-    written.has_time_point = has_time_point(view->analysis->definition);
+    written.takes_longest = takes_longest(view->analysis->definition);
+    written.has_time_point = !written.takes_longest && has_time_point(view->analysis->definition);
     written.omits_usable =
         written.excluded_count + written.unexplained_count > 0 || written.topics[EVD_META_RESTRICTION].count > 0;
     written.lacks_unit = evd_meta_measure_info(report->result->settings.measure)->has_unit &&

@@ -57,6 +57,7 @@ struct evd_written_analysis {
     struct evd_text unexplained; /* the names of the studies that an import left out, or their number */
     size_t excluded_count, unexplained_count;
     bool has_time_point; /* its definition states one, or a window */
+    bool takes_longest;  /* of each study's follow-ups, because its window has no limits */
     size_t size_bytes;
     /* The caller's: */
     bool is_primary; /* the form ranks its outcome so */
