@@ -85,3 +85,19 @@ test('a suggested pair keeps the time point on the form’s list, whichever revi
     );
   }
 });
+
+test('the reasons for different judgements are no rewording, and neither is a blank', () => {
+  const questions: any[] = [
+    { id: 'bias', label: 'Bias', kind: 'choice', measures: 'biasDomain' },
+    { id: 'why', label: 'Reason', kind: 'text' },
+  ];
+  function isWording(agreed: boolean, texts: string[], notAsked?: string[]) {
+    const values = texts.map((value, at) => ({ candidate: 'ABC'[at]!, value }));
+    const why = { question: 'why', agreed: false, values, notAsked };
+    return new Differences(questions, [{ question: 'bias', agreed, values: [] }, why], 3).isWording(why);
+  }
+  assert.equal(isWording(true, ['Sealed', 'Envelopes', 'Opaque']), true);
+  assert.equal(isWording(false, ['Sealed', 'Envelopes', 'Opaque']), false);
+  assert.equal(isWording(true, ['Sealed', 'Envelopes']), false);
+  assert.equal(isWording(true, ['Sealed', 'Envelopes'], ['C']), true);
+});

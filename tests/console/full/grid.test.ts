@@ -4,6 +4,7 @@ import { upload } from '../../http/support/full_texts.js';
 import { complete } from '../../http/support/results.js';
 import { body } from '../../http/support/screening.js';
 import { audit, click, picture, sees, textbox } from '../browser.js';
+import { showForm } from '../comparisons.js';
 import { drawBox, gridOf, rowsInForm } from '../grid.js';
 import { misnamedPdf } from '../pdfs/misnamed.js';
 import { setUpStories, story } from '../stories.js';
@@ -143,6 +144,7 @@ story('a reconciler takes a table into the final answers, and undoes it', async 
   await complete(review, ada, review.studies[0]!, { design: 'parallel' });
   await complete(review, ben, review.studies[0]!, { design: 'crossover' });
   const page = await show(ada, 'reconcile');
+  await showForm(page);
   await paste(textbox(page, 'Add an outcome'), '\tAspirin\tPlacebo\nDeath\t4/40\t8/41');
   await click(gridOf(page), 'Fill in 2 results');
   await sees(page, 'Filled in');

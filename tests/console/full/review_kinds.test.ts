@@ -133,7 +133,7 @@ story('an outcome that a study has twice gets the worse judgement', async () => 
   assert.match(await analysisRows(lead), /Abbott.*High.*\nBaker.*High/);
 });
 
-story('differing judgements are settled in the section for the risk of bias', async () => {
+story('differing judgements of bias are settled with their reasons', async () => {
   const { review, ben, cleo, show } = await startedReview(),
     study = review.studies[0]!,
     row = { events: 5, participants: 50 };
@@ -161,7 +161,7 @@ story('differing judgements are settled in the section for the risk of bias', as
   const page = await show(review.admin, 'reconcile', review.stage, study);
   await sees(page, '2 differences left');
   await audit(page, 'kinds-comparison');
-  for (const name of ['Overall', 'Overall: reasons'])
+  for (const name of ['Pain: Overall', 'Pain: Overall: reasons'])
     await question(page, name).getByRole('button', { name: 'High' }).click();
   await submit(page, 'Finalise');
   assert.deepEqual(cells(await exported(review, 'risk-of-bias.csv'), 'Study', 'Overall'), ['Abbott 2020 (Pain)|High']);

@@ -1,6 +1,6 @@
 // The differences of a comparison, the form of its final answers, and the bar that finalises them.
 import { Reconciliation } from '@evidenced/client';
-import { useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { tracked } from '../../api/commands';
 import { useProject } from '../../api/context';
 import { problemOf } from '../../api/project-api';
@@ -70,10 +70,10 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
   const [wasRefused, setRefused] = useState(false);
   const [isDiscarding, setDiscarding] = useState(false);
   const [asksReview, setAsksReview] = useState(false);
-  // The form shows what the server refused.
-  const shownError = useRef(action.error);
-  if (shownError.current !== action.error && answerErrors(action.error).length > 0) setUnfolded(true);
-  shownError.current = action.error;
+  // The form shows what the server refused, and what was read from a table or a figure.
+  const hasFill = form.cursor.canUndo && !settling.position.isTyping;
+  useLayoutEffect(() => void (hasFill && setUnfolded(true)), [hasFill]);
+  useLayoutEffect(() => void (answerErrors(action.error).length > 0 && setUnfolded(true)), [action.error]);
   // A sole reviewer's correction is no difference, but Finalise would take it.
   const replaced = useMemo(
     () =>

@@ -20,7 +20,7 @@ export function DifferenceRow({ wasRefused, ...props }: DifferenceProps & { wasR
   const final = form.tree.answerAt(row);
   const isOwnAnswer =
     !isOpen && !differences.asked(row).some((candidate) => differences.isTaken(row, candidate, form.tree));
-  const isTyping = isCurrent && settling.position.isTyping;
+  const isTyping = settling.position.id === id && settling.position.isTyping;
   return (
     <div
       class={`difference ${kind} ${isOpen ? 'undecided' : 'settled'} ${isCurrent ? 'current' : ''}`}

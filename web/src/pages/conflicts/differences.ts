@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { resultsOf } from '../../components/answers/outcomes/by-outcome';
 import { joined } from '../../components/answers/outcomes/outcome';
+import { judgesBias } from '../../rules/outcome-table';
 import { compareTimes } from '../../rules/time-order';
 import { isCopy } from '../../components/answers/table/arm-size';
 import { isNumeric, NOT_REPORTED } from '../../components/answers/table/cells';
@@ -189,7 +190,15 @@ export class Differences {
   /** Whether everybody gave a free text that no result depends on. */
   isWording(row: Row): boolean {
     const { kind, measures } = this.#all.questions.get(row.question) ?? {};
-    return kind === 'text' && !measures && !row.agreed && !row.changed && row.values.length === this.asked(row).length;
+    const isFreeText = kind === 'text' && !measures && !this.#explainsDifference(row);
+    return isFreeText && !row.agreed && !row.changed && row.values.length === this.asked(row).length;
+  }
+
+  /** The reasons for different judgements of bias do not say the same. A reason is the question after its judgement. */
+  #explainsDifference({ question, path }: Row): boolean {
+    const siblings = this.#all.inside(path?.at(-1)?.question ?? '');
+    const before = siblings[siblings.findIndex(({ id }) => id === question) - 1];
+    return before !== undefined && judgesBias(before) && !this.#byKey.get(keyOf({ question: before.id, path }))?.agreed;
   }
 
   /** Equal for rows that repeat one difference: an arm's n in each of its results, or a time point in each arm. */

@@ -42,6 +42,8 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
   );
   const suggestions = useMemo(() => suggestPairs(rows, questions), [rows]);
   const [declined, setDeclined] = useState<string[]>([]);
+  // A settled answer stays listed, or typing 100 over an agreed 10 would take its field away after two keys.
+  const settled = useMemo(() => new Set<Row>(), [rows]);
   const open = openKeys(rows, autosave.resolution);
   const decided = decidedKeys(autosave.resolution);
 
@@ -65,6 +67,7 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
   function isDisputed(row: Row): boolean {
     if (implied.has(row) || followsArm(row)) return false;
     if (open.has(keyOf(row)) || row.values.some(({ correctedTo }) => correctedTo !== undefined)) return true;
+    if (settled.has(row)) return true;
     if (!decided.has(keyOf(row)) || differences.isSettledByNumbers(row, form.tree)) return false;
     // What was kept with one reviewer's instance has nothing to be compared with.
     const isUncontested = row.agreed || differences.parentOf(row)?.values.length === 1;
@@ -73,6 +76,8 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
 
   const suggested = suggestions.filter(([, named]) => !declined.includes(keyOf(named)));
   const list = listDifferences({ differences, tree: form.tree, suggested, isOpen, isDisputed });
+  for (const { kind, groups } of list)
+    if (kind === 'answer' && !groups[0]!.some(isOpen)) groups[0]!.forEach((row) => settled.add(row));
   const view: Reconciling = {
     action,
     realign,
