@@ -174,6 +174,7 @@ story('a finding, a query and a change request name the outcome and the arm', as
   await click(page, 'Send the request');
   await sees(page, '“Swapped digits”');
   await lead.reload();
+  await click(lead, 'More for the checks › List the unfinished work');
   await sees(lead, '1 request is open.');
   await audit(lead, 'checks-request');
   await click(lead, 'Open the requests › Open the discussion');
