@@ -11,7 +11,7 @@ import { approve, choose, reconcile, start, taskPath } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { posted, read } from './support/publishing.js';
 import { Review } from './support/review.js';
-import { body } from './support/screening.js';
+import { body, Screening } from './support/screening.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
@@ -318,4 +318,18 @@ test('the notice of an assignment is resolved when the assignment ends', async (
     [unread, items.find((item: Record<string, unknown>) => item['resolved']).studyId],
     [1, review.studies[0]],
   );
+});
+
+test('a reconciler’s approval does not count a study whose form would reveal a hidden vote', async () => {
+  const review = await Review.ready(daemon, 1, { target: 1 });
+  const [ada, ben] = [await review.member('reviewer', 'reconciler'), await review.member('reviewer')];
+  const form = `${review.path}/forms/${review.form}`;
+  await body(review.admin.post(`${form}/consensus`, { consensus: true }));
+  const both = await Screening.add(review, { agreement: { mode: 'dual' } }, { formId: review.form });
+  await body(both.decide(ben, review.studies[0]!, 'include'));
+  await body(ben.post(`${review.session()}/complete`, review.body({ randomised: false })));
+  const preview = async () => (await posted(ada, `${form}/tasks/approve`, { dryRun: true })).result.approval;
+  assert.deepEqual(await preview(), { approved: 0, differing: 0, skipped: 0 });
+  await body(both.decide(ada, review.studies[0]!, 'include'));
+  assert.deepEqual(await preview(), { approved: 1, differing: 0, skipped: 0 });
 });
