@@ -116,7 +116,7 @@ const remediesFor = (verdicts: Verdicts): Remedies => ({
   async findings(page) {
     await sees(page, 'The study has final answers, but is no longer included.');
     await sees(page, 'Elderly');
-    await click(page, 'Dismiss…');
+    await clickMore(page.locator('.problem'), 'Dismiss…');
     await page.getByRole('dialog').getByLabel('Reason').fill('The criteria changed');
     await click(page, 'Dismiss it');
     await page.getByRole('heading', { name: 'Dismissed' }).waitFor();
