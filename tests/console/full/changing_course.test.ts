@@ -119,7 +119,7 @@ const remediesFor = (verdicts: Verdicts): Remedies => ({
     await clickMore(page.locator('.problem'), 'Dismiss…');
     await page.getByRole('dialog').getByLabel('Reason').fill('The criteria changed');
     await click(page, 'Dismiss it');
-    await page.getByRole('heading', { name: 'Dismissed' }).waitFor();
+    await sees(page, '1 dismissed');
   },
 });
 
