@@ -204,6 +204,17 @@ test('changes are calculated with the stated correlation, for both arms or for n
   assert.equal(mixed.rows[1]!.estimate, '-6');
 });
 
+test('studies that lack their baselines are one finding', async () => {
+  const trialWithout = () => trialOf([{ times: { '8 weeks': [mean(30, 12), mean(36, 12)] } }]);
+  const review = await extracted(trialWithout(), trialWithout());
+  await analysed(review, { measure: 'SMD', score: 'change', conversions: { changeCorrelation: '0.5' } });
+  const { findings }: Schemas['ReviewChecks'] = await body(get(review, 'checks'));
+  assert.deepEqual(
+    findings.filter(({ cause }) => cause === 'otherScore').map(({ studies }) => studies.length),
+    [2],
+  );
+});
+
 test('a disputed baseline marks the change that was calculated from it', async () => {
   const made = await Amending.of(daemon, 2, 'Baseline');
   const final = { measure: 'MD', times: ['12 weeks'] };

@@ -1,4 +1,5 @@
 /* The means and spreads that a candidate's members lack. A study's own numbers come before those of other studies. */
+#include "evidenced/domain/overview/checklist.h"
 #include "synthesis/domain/conversion/candidates.h"
 #include "synthesis/domain/conversion/donors.h"
 
@@ -223,5 +224,6 @@ struct evd_obstacle evd_candidate_complete(struct evd_candidate *candidate, cons
         return (struct evd_obstacle){0};
     return (struct evd_obstacle){
         .reason = EVD_UNPOOLED_OTHER_SCORE,
+        .subjects = evd_checklist_fact(EVD_TEXT("noBaseline")),
         .detail = EVD_TEXT("To calculate its changes, each arm needs a mean and an SD at baseline and at this time.")};
 }
