@@ -1,5 +1,6 @@
 #include "evidenced/workflow/tasks.h"
 
+#include "evidenced/domain/reconciliation/extraction.h"
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
@@ -103,7 +104,7 @@ static evd_uuid read_candidate_before(struct evd_call *call, const struct evd_fo
     assert(form != NULL); /* its additions are under way */
     const int64_t oldest_seq = evd_oldest_counted_seq(form->policies.items, form->policies.count);
     for (size_t i = evd_reader_scan_all(call, scan, &versions); i-- > 0;) {
-        if (versions[i]->kind.value == EVD_VERSION_WITHDRAW || versions[i]->form_version_seq < oldest_seq) break;
+        if (evd_version_withdraws(versions[i]) || versions[i]->form_version_seq < oldest_seq) break;
         if (versions[i]->kind.value != EVD_VERSION_COMPLETE) continue;
         const evd_uuid candidate = evd_candidate_version(versions[i]->base.id, versions[i]->repeats);
         if (versions[i]->form_version_seq < form_version_seq || evd_uuids_contain(taken, candidate)) return candidate;

@@ -453,6 +453,19 @@ for (const ending of ['no longer counts', 'was withdrawn'])
     await verified(review);
   });
 
+test('a comparison during additions takes the earlier version of a reviewer who left and came back', async () => {
+  const trial = await Trial.create(),
+    { review } = trial;
+  const [ada] = [await trial.extract({ deaths: 12 }), await trial.extract()];
+  await republish(review, form(['Deaths', 'Stroke', 'Bleeding']), ASK);
+  await body(trial.send(ada, [], 'save'));
+  await operate(review, `members/${ada.id}/release`);
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: ['reviewer'] }));
+  await trial.add(ada, 'Bleeding', 5);
+  assert.deepEqual([(await trial.comparison()).candidates, await trial.differences()], [2, ['events']]);
+  await verified(review);
+});
+
 for (const target of [1, 2])
   test(`a successor’s Save in her finished form opens no comparison without her, at a target of ${target}`, async () => {
     const trial = await Trial.create(target),

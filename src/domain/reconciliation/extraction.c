@@ -33,11 +33,15 @@ bool evd_gold_is_withdrawn(const struct evd_gold_snapshot *gold, const struct ev
            has_whole_extraction(extractions, count, history, gold->base.stamp, scratch);
 }
 
+bool evd_version_withdraws(const struct evd_form_session_version *version) {
+    return version->kind.value == EVD_VERSION_WITHDRAW && !version->is_released;
+}
+
 const struct evd_form_session_version *evd_last_completed(struct evd_session_versions versions) {
     for (size_t i = versions.count; i-- > 0;) {
         const struct evd_form_session_version *version = versions.items[i];
         if (version->kind.value == EVD_VERSION_COMPLETE) return version;
-        if (version->kind.value == EVD_VERSION_WITHDRAW && !version->is_released) break;
+        if (evd_version_withdraws(version)) break;
     }
     return NULL;
 }

@@ -40,4 +40,7 @@ bool evd_gold_is_withdrawn(const struct evd_gold_snapshot *gold, const struct ev
 /** The last Complete among them. NULL if there is none, or if it was withdrawn afterwards. */
 const struct evd_form_session_version *evd_last_completed(struct evd_session_versions versions);
 
+/** Does it withdraw the session's earlier versions? The Withdraw that a member's leaving makes does not. */
+bool evd_version_withdraws(const struct evd_form_session_version *version);
+
 #endif
