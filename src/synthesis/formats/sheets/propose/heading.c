@@ -4,6 +4,7 @@
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/synthesis/domain/results/control_name.h"
+#include "evidenced/synthesis/domain/results/physical_unit.h"
 #include "formats/input/superscript.h"
 #include "formats/scan.h"
 
@@ -457,14 +458,41 @@ static bool is_power(struct evd_text word, struct evd_text exponent, bool is_kno
            (is_of_symbol && rest_end != NULL && rest_end + 1 == word.bytes && *rest_end == '/');
 }
 
+/* The bytes of a unit's prefix before this word. The `m` of `mL` is read as a mean, and `µ` as a separator. */
+static size_t prefix_bytes(struct evd_text text, const struct words *words, size_t at) {
+    const struct evd_text word = words->items[at], previous = at > 0 ? words->items[at - 1] : EVD_TEXT("");
+    if (evd_text_equal(previous, EVD_TEXT("m")) && previous.bytes + 1 == word.bytes)
+        return evd_unit_is_physical((struct evd_text){previous.bytes, word.size_bytes + 1});
+    const bool is_micro = evd_unit_is_physical(word) && ends(head(text, (size_t)(word.bytes - text.bytes)), "\u00b5");
+    return is_micro ? sizeof "\u00b5" - 1 : 0;
+}
+
+/* In "Flow mL median" and "Flow mL MD", the `m` names no mean. In "Flow mL (SD)" it may as well. */
+static bool is_prefix_beside_value(struct evd_text text, const struct words *words, size_t at) {
+    if (at + 1 == words->count || prefix_bytes(text, words, at + 1) != 1) return false;
+    for (size_t next = 0; next < words->count;) {
+        const struct term *term = take_term(words, (struct evd_heading_context){0}, &next);
+        if (term != NULL && (term->role == EVD_HOLDS_MEDIAN || term->role == EVD_HOLDS_ESTIMATE)) return true;
+    }
+    return false;
+}
+
+/* `rest_end` is where the word that was added last ends in the heading, or NULL. */
+static void add_word(struct evd_buffer *rest, const char *rest_end, struct evd_text word) {
+    if (rest_end != NULL && word.bytes != rest_end)
+        evd_buffer_add_byte(rest, word.bytes - 1 == rest_end && *rest_end == '-' ? '-' : ' ');
+    evd_buffer_add_text(rest, word);
+}
+
 struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_context context, struct evd_arena *arena) {
     const struct words words = split(text);
     struct evd_heading heading = {.is_percent = contains(text, "%"),
                                   .has_percent_first = has_percent_first(text),
                                   .is_about_bias = is_about_bias(&words)};
     size_t dropped = words.lone_marks;
-    struct evd_buffer rest;
+    struct evd_buffer rest, prefixed;
     evd_buffer_init(&rest, arena, 0);
+    evd_buffer_init(&prefixed, arena, 0);
     const char *rest_end = NULL;
     for (size_t at = 0; at < words.count;) {
         size_t from = at;
@@ -481,7 +509,7 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
         if (term != NULL && term->flags & ARM && term->side != EVD_SIDE_NONE && rest_end != NULL &&
             word.bytes - rest_end <= 1 && !evd_name_is_placebo(word))
             heading.side_after_rest = word;
-        if (term != NULL) apply(&heading, term, word);
+        if (term != NULL && !is_prefix_beside_value(text, &words, from)) apply(&heading, term, word);
         if (term != NULL && term->flags & ARM) take_side_name(&heading, word, words.items[at - 1]);
         const struct evd_text exponent = words.exponents[at - 1];
         const bool has_power = at == from + 1 && is_power(word, exponent, term != NULL, rest_end);
@@ -496,15 +524,19 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
         } else if (!context.has_numbered_control && heading.digit.size_bytes == 0 && numbers_arm(&words, from)) {
             heading.digit = word;
         } else {
-            bool is_joined = word.bytes == rest_end || (word.bytes - 1 == rest_end && *rest_end == '-');
-            if (rest_end != NULL && word.bytes != rest_end) evd_buffer_add_byte(&rest, is_joined ? '-' : ' ');
-            evd_buffer_add_text(&rest, word);
+            const size_t lost = word.bytes == rest_end ? 0 : prefix_bytes(text, &words, from);
+            const struct evd_text whole = {word.bytes - lost, word.size_bytes + lost};
+            if (lost > 0) heading.prefix.unit = whole;
+            add_word(&rest, rest_end, word);
+            add_word(&prefixed, rest_end, whole);
             rest_end = word.bytes + word.size_bytes;
         }
     }
     heading.drops_mark = dropped > find_squares(text, &heading);
     heading.measured_words = measured_words(&words, &heading);
     heading.rest = rest_end == NULL ? EVD_TEXT("") : evd_buffer_text(&rest);
+    heading.prefix.without = heading.rest;
+    heading.prefix.with = rest_end == NULL ? heading.rest : evd_buffer_text(&prefixed);
     return heading;
 }
 

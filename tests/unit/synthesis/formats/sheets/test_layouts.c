@@ -673,6 +673,27 @@ START_TEST(arms_with_different_powers_in_their_headings_are_not_compared_unasked
     expect(WITH_UNITS("×10⁹/L", "×109/L"), "", "? powers");
     expect(WITH_UNITS("mg", "g"), "", "? powers");
     expect(WITH_UNITS("mg/dL", "mmol/L"), "", "? powers");
+    expect(WITH_UNITS("mL", "L"), "", "? powers");
+    expect(WITH_UNITS("mL", "L"), "powers=units",
+           "mL meanSd Intervention n=40 21.4 6.2;\n L meanSd Control* n=41 25 6.8;\n!? powers");
+    expect(WITH_UNITS("ng/mL", "ng/L"), "", "? powers");
+    expect(WITH_UNITS("µg", "g"), "", "? powers");
+    expect("Study,Flow mL Intervention mean,Intervention SD,Intervention N,Flow L Control mean,Control SD,Control N\n"
+           "Lund 2020,21.4,6.2,40,25,6.8,41",
+           "", "? powers");
+    expect(WITH_UNITS("ng/mL", "ng/mL"), "direction:ng L=lower", "!? ");
+    expect("Study,Flow mL MD,Lower reported,Upper reported\nLund 2020,2,1,3\nEk 2019,4,2,6", "direction:Flow L=lower",
+           "Flow mL estimate MD\n2 1 3;\n!? direction:Flow");
+    expect(WITH_UNITS("µL", "L"), "", "? powers");
+    expect(WITH_UNITS("ng/mL", "ng/mL"), "",
+           ": ng mL meanSd Intervention n=40 21.4 6.2; ng mL meanSd Control*\n!? powers");
+    expect(WITH_UNITS("µg", "µg"), "", ": µg meanSd Intervention n=40 21.4 6.2; µg meanSd Control*\n!? powers");
+    expect(WITH_UNITS("m", "km"), "", "? powers");
+    expect(WITH_UNITS("mL", "ml"), "", "!? powers");
+    expect(WITH_UNITS("week", "weeks"), "", "!? powers");
+    expect("Study,Intervention (walking) mean (kg),Intervention SD,Intervention N,Control (usual care) mean (kg),"
+           "Control SD,Control N\nLund 2020,21.4,6.2,40,25,6.8,41",
+           "", "n=40 21.4 6.2;\n!? powers");
     expect(WITH_UNITS("10 mg", "5 mg"), "", "meanSd 10 mg n=40 21.4 6.2;\n!? powers");
     expect("Study,WBC (×10⁹/L) Intervention mean,Intervention SD,Intervention N,WBC (×10⁶/L) Control mean,Control "
            "SD,Control N\n"
