@@ -420,32 +420,6 @@ test('a load meets the imported effects, and takes no value that the form asks o
   assert.equal(await countAnswers(), before);
 });
 
-// Up to release 0.8.0, the heading “Flow mL” gave the outcome “Flow L”.
-for (const name of ['Flow mL', 'Flow L'])
-  test(`a load with the heading “Flow mL” meets the imported outcome “${name}”`, async () => {
-    const lines = (outcome: string) => [
-      `Study,${outcome} Intervention mean,Intervention SD,Intervention N,${outcome} Control mean,Control SD,Control N`,
-      'Lund 2020,21.4,6.2,40,25,6.8,41',
-    ];
-    const { admin, path, analyses, first } = await imported(lines(name).join('\n'), LOWER);
-    const { formId } = analyses[0]!.definition;
-    const values = async () => {
-      const session: Schemas['SessionView'] = await body(
-        admin.get(`${path}/studies/${first.rows[0]!.studyId}/forms/${formId}/session`),
-      );
-      return session.answers.map(({ value }) => String(value));
-    };
-    const before = await values();
-    assert.ok(before.includes(name));
-    const external = await External.ofForm(Review.of(daemon, admin, path.split('/').at(-1)!), formId);
-    const corrected = lines('Flow mL').map((line) => line.replace('21.4', '22.4'));
-    const report = await external.load(corrected, `reviewer=${admin.id}`, 'answer=direction=lower');
-    assert.equal(report.refusals, undefined);
-    assert.doesNotMatch(JSON.stringify(report), /Flow/);
-    await external.adopt();
-    assert.equal((await values()).length, before.length);
-  });
-
 test('descriptions for which a study has no room are listed, and the file is imported', async () => {
   const columns = Array.from({ length: 30 }, (_, at) => at + 1);
   const rows = Array.from(

@@ -56,16 +56,15 @@ static bool names_question(struct evd_text given, struct evd_text id, bool may_b
            is_cut_from(tail(given, start), tail(id, start));
 }
 
-/* Answers about an outcome still hold when it is renamed, or gains a sheet's name or a prefix. Otherwise empty. */
+/* Answers about an outcome still hold when a person renames it, or its sheet's name is added. Otherwise empty. */
 static struct evd_text former_name(const struct evd_sheet_reader *reader, struct evd_text name) {
     if (reader->renamed_to.size_bytes > 0 && evd_text_equal(name, reader->renamed_to) &&
         !evd_text_equal(name, reader->renamed_from))
         return reader->renamed_from;
     for (size_t i = 0; i < reader->recipes.count; i++) {
         const struct evd_recipe *recipe = reader->recipes.items[i];
-        if (recipe->former_outcome.size_bytes == 0) continue;
-        const bool is_likely = recipe->likely_outcome.size_bytes > 0;
-        if (evd_text_equal(name, is_likely ? recipe->likely_outcome : recipe->slots.of[EVD_HOLDS_OUTCOME].parts->text))
+        if (recipe->former_outcome.size_bytes > 0 &&
+            evd_text_equal(name, recipe->slots.of[EVD_HOLDS_OUTCOME].parts->text))
             return recipe->former_outcome;
     }
     return EVD_TEXT("");

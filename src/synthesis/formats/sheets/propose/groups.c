@@ -357,7 +357,6 @@ static void find_groups(struct evd_sheet_reader *reader, struct evd_result_sheet
         name_groups(sheet, reader->arena);
     bool is_wide = evd_sheet_count_groups_with_values(sheet, NULL) > 1;
     bool names_pair = count_role(sheet, EVD_HOLDS_ARM) == 2 && count_role(sheet, EVD_HOLDS_ESTIMATE) > 0;
-    evd_sheet_separate_units(sheet);
     if (is_wide) take_arm_names(reader, sheet);
     EACH_COLUMN(column, sheet) {
         if (column->role != EVD_HOLDS_ARM && column->role != EVD_HOLDS_IS_CONTROL) continue;

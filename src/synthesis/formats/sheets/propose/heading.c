@@ -176,14 +176,9 @@ static bool is_certain_power(struct evd_text exponent) {
     return digits > 0 && (is_negative || (char_at(number, digits) == '.' && is_digit(char_at(number, digits + 1))));
 }
 
-/* The micro sign is a letter only in `µm²`. Forms list the outcome of "Dose µg mean" as "Dose g". */
-static bool begins_micro_power(struct evd_text text) {
-    return consume(&text, "\u00b5") && span_letters(text) == 1 && begins_unit_power(tail(text, 1));
-}
-
 /* Bytes of other scripts count as letters, except in the punctuation and signs that headings have. */
 static size_t separator_bytes(struct evd_text text) {
-    if (begins(text, "\xC2")) return begins_micro_power(text) ? 0 : 2;
+    if (begins(text, "\xC2")) return begins(text, "\u00b5") && is_letter(char_at(text, 2)) ? 0 : 2;
     if (begins(text, "\xE2\x80") || begins(text, "\xE2\x88")) return 3;
     char c = char_at(text, 0);
     return !is_letter(c) && !is_digit(c) && (c & 0x80) == 0;
@@ -202,8 +197,11 @@ static struct evd_text spelled_out(struct evd_text word, struct evd_text rest) {
                                                                                                     : word;
 }
 
-/* Superscripts do not continue a plain word. */
+/* Superscripts do not continue a plain word. `mL` and `mEq` are units, although `mG` is the mean of a group. */
 static size_t word_bytes(struct evd_text text) {
+    const size_t letters = span_letters(text);
+    if (begins(text, "m") && (letters > 2 || char_at(text, 1) == 'L') && evd_unit_is_physical(head(text, letters)))
+        return letters;
     const bool is_raised = evd_superscript_begins(text);
     size_t size = 1;
     while (size < text.size_bytes && separator_bytes(tail(text, size)) == 0 && !starts_word(text, size) &&
@@ -458,41 +456,14 @@ static bool is_power(struct evd_text word, struct evd_text exponent, bool is_kno
            (is_of_symbol && rest_end != NULL && rest_end + 1 == word.bytes && *rest_end == '/');
 }
 
-/* The bytes of a unit's prefix before this word. The `m` of `mL` is read as a mean, and `µ` as a separator. */
-static size_t prefix_bytes(struct evd_text text, const struct words *words, size_t at) {
-    const struct evd_text word = words->items[at], previous = at > 0 ? words->items[at - 1] : EVD_TEXT("");
-    if (evd_text_equal(previous, EVD_TEXT("m")) && previous.bytes + 1 == word.bytes)
-        return evd_unit_is_physical((struct evd_text){previous.bytes, word.size_bytes + 1});
-    const bool is_micro = evd_unit_is_physical(word) && ends(head(text, (size_t)(word.bytes - text.bytes)), "\u00b5");
-    return is_micro ? sizeof "\u00b5" - 1 : 0;
-}
-
-/* In "Flow mL median" and "Flow mL MD", the `m` names no mean. In "Flow mL (SD)" it may as well. */
-static bool is_prefix_beside_value(struct evd_text text, const struct words *words, size_t at) {
-    if (at + 1 == words->count || prefix_bytes(text, words, at + 1) != 1) return false;
-    for (size_t next = 0; next < words->count;) {
-        const struct term *term = take_term(words, (struct evd_heading_context){0}, &next);
-        if (term != NULL && (term->role == EVD_HOLDS_MEDIAN || term->role == EVD_HOLDS_ESTIMATE)) return true;
-    }
-    return false;
-}
-
-/* `rest_end` is where the word that was added last ends in the heading, or NULL. */
-static void add_word(struct evd_buffer *rest, const char *rest_end, struct evd_text word) {
-    if (rest_end != NULL && word.bytes != rest_end)
-        evd_buffer_add_byte(rest, word.bytes - 1 == rest_end && *rest_end == '-' ? '-' : ' ');
-    evd_buffer_add_text(rest, word);
-}
-
 struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_context context, struct evd_arena *arena) {
     const struct words words = split(text);
     struct evd_heading heading = {.is_percent = contains(text, "%"),
                                   .has_percent_first = has_percent_first(text),
                                   .is_about_bias = is_about_bias(&words)};
     size_t dropped = words.lone_marks;
-    struct evd_buffer rest, prefixed;
+    struct evd_buffer rest;
     evd_buffer_init(&rest, arena, 0);
-    evd_buffer_init(&prefixed, arena, 0);
     const char *rest_end = NULL;
     for (size_t at = 0; at < words.count;) {
         size_t from = at;
@@ -509,7 +480,7 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
         if (term != NULL && term->flags & ARM && term->side != EVD_SIDE_NONE && rest_end != NULL &&
             word.bytes - rest_end <= 1 && !evd_name_is_placebo(word))
             heading.side_after_rest = word;
-        if (term != NULL && !is_prefix_beside_value(text, &words, from)) apply(&heading, term, word);
+        if (term != NULL) apply(&heading, term, word);
         if (term != NULL && term->flags & ARM) take_side_name(&heading, word, words.items[at - 1]);
         const struct evd_text exponent = words.exponents[at - 1];
         const bool has_power = at == from + 1 && is_power(word, exponent, term != NULL, rest_end);
@@ -524,19 +495,15 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
         } else if (!context.has_numbered_control && heading.digit.size_bytes == 0 && numbers_arm(&words, from)) {
             heading.digit = word;
         } else {
-            const size_t lost = word.bytes == rest_end ? 0 : prefix_bytes(text, &words, from);
-            const struct evd_text whole = {word.bytes - lost, word.size_bytes + lost};
-            if (lost > 0) heading.prefix.unit = whole;
-            add_word(&rest, rest_end, word);
-            add_word(&prefixed, rest_end, whole);
+            bool is_joined = word.bytes == rest_end || (word.bytes - 1 == rest_end && *rest_end == '-');
+            if (rest_end != NULL && word.bytes != rest_end) evd_buffer_add_byte(&rest, is_joined ? '-' : ' ');
+            evd_buffer_add_text(&rest, word);
             rest_end = word.bytes + word.size_bytes;
         }
     }
     heading.drops_mark = dropped > find_squares(text, &heading);
     heading.measured_words = measured_words(&words, &heading);
     heading.rest = rest_end == NULL ? EVD_TEXT("") : evd_buffer_text(&rest);
-    heading.prefix.without = heading.rest;
-    heading.prefix.with = rest_end == NULL ? heading.rest : evd_buffer_text(&prefixed);
     return heading;
 }
 

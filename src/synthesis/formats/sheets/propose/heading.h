@@ -5,20 +5,13 @@
 #include "evidenced/synthesis/domain/imported/review.h"
 #include "synthesis/formats/sheets/cell.h"
 
-/* `rest` loses the prefixes of `mL` and `µg`, and the forms of releases up to 0.8.0 list outcomes by such names. */
-struct evd_lost_prefix {
-    struct evd_text unit;          /* the last such unit; empty if there is none */
-    struct evd_text without, with; /* `rest` as it was read, and with the prefixes */
-};
-
 struct evd_heading {
     enum evd_column_role role; /* that the whole heading names, such as the study or the year; or 0 */
     uint64_t numbers;          /* the roles of the numbers that its words name */
     uint64_t squares;          /* those of them that have a raised 2, as in "SD²" */
     enum evd_side side;
-    struct evd_text digit; /* as in `mean1` */
-    struct evd_text rest;  /* its other words */
-    struct evd_lost_prefix prefix;
+    struct evd_text digit;           /* as in `mean1` */
+    struct evd_text rest;            /* its other words */
     struct evd_text side_after_rest; /* the word for its side, if that may end a name, as in "Tight control" */
     struct evd_text side_names[EVD_SIDE_CONTROL + 1]; /* by side, a word that also names the arm, as Placebo does */
     struct evd_text event; /* a word that names both the number and the outcome, as "Deaths" does */

@@ -1,7 +1,6 @@
 #include "synthesis/formats/sheets/propose/heading_units.h"
 
 #include "evidenced/base/array.h"
-#include "evidenced/domain/forms/definition.h"
 #include "evidenced/synthesis/domain/imported/spelling.h"
 #include "evidenced/synthesis/domain/results/physical_unit.h"
 #include "formats/input/superscript.h"
@@ -117,59 +116,15 @@ bool evd_sheet_arms_differ_in_unit(struct evd_sheet_reader *reader, const struct
         if (!is_arm_value(value)) continue;
         const bool has_power = has_exponent(value->heading->rest);
         const struct evd_text unit = unit_of(value);
-        const struct evd_lost_prefix *prefix = &value->heading->prefix;
-        if (!has_power && unit.size_bytes == 0 && prefix->unit.size_bytes == 0) continue;
+        if (!has_power && unit.size_bytes == 0) continue;
         EACH_COLUMN(other, sheet) {
             if (!is_arm_value(other) || other->group == value->group ||
                 evd_text_equal_ignoring_case(other->heading->rest, value->heading->rest))
                 continue;
             if ((has_power && has_exponent(other->heading->rest)) || has_other_unit(unit, other) ||
-                (prefix->unit.size_bytes > 0 && evd_text_equal(other->heading->rest, prefix->without)) ||
                 (ends_with_power(value) && differs_only_in_brackets(value, other, reader->arena)))
                 return !ask_if_arms(reader, sheet, value, other);
         }
     }
     return false;
-}
-
-static bool lacks_prefix(const struct evd_heading *heading) {
-    return heading->prefix.unit.size_bytes > 0 && evd_text_equal(heading->rest, heading->prefix.without);
-}
-
-void evd_sheet_separate_units(struct evd_result_sheet *sheet) {
-    bool has_clash = false;
-    EACH_COLUMN(value, sheet) {
-        if (!is_arm_value(value) || !lacks_prefix(value->heading)) continue;
-        EACH_COLUMN(other, sheet)
-        has_clash |= is_arm_value(other) && evd_text_equal_ignoring_case(other->heading->rest, value->heading->rest) &&
-                     !evd_text_equal_ignoring_case(other->heading->prefix.with, value->heading->prefix.with);
-    }
-    EACH_COLUMN(column, sheet)
-    if (has_clash && lacks_prefix(column->heading)) column->heading->rest = column->heading->prefix.with;
-}
-
-/* Does the form list an outcome with this unit, and none by the name without its prefix? */
-static bool lists_prefix(const struct evd_definition *form, const struct evd_lost_prefix *prefix) {
-    const struct evd_form_version *version = evd_definition_version(form);
-    bool has_unit = false;
-    for (size_t i = 0; i < version->questions.count; i++)
-        for (size_t at = 0; at < version->questions.items[i].options.count; at++) {
-            const struct evd_question_option *option = &version->questions.items[i].options.items[at];
-            if (option->outcome == NULL) continue;
-            if (evd_text_equal_ignoring_case(option->label, prefix->without)) return false;
-            has_unit |= memmem(option->label.bytes, option->label.size_bytes, prefix->unit.bytes,
-                               prefix->unit.size_bytes) != NULL;
-        }
-    return has_unit;
-}
-
-struct evd_text evd_sheet_restore_prefixes(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
-                                           struct evd_text outcome) {
-    const struct evd_definition *form = reader->file->form;
-    EACH_COLUMN(column, sheet) {
-        const struct evd_lost_prefix *prefix = &column->heading->prefix;
-        if (evd_holds_value(column->role) && lacks_prefix(column->heading) && evd_text_equal(outcome, prefix->without))
-            return form == NULL || lists_prefix(form, prefix) ? prefix->with : outcome;
-    }
-    return outcome;
 }

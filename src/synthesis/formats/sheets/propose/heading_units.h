@@ -1,4 +1,4 @@
-/* Units in headings, as in "Control mean (×10⁹/L)" and "Flow mL". */
+/* Units with a power in the last brackets of a heading, as in "Control mean (×10⁹/L)". */
 #ifndef SYNTHESIS_FORMATS_SHEETS_PROPOSE_HEADING_UNITS_H
 #define SYNTHESIS_FORMATS_SHEETS_PROPOSE_HEADING_UNITS_H
 
@@ -13,16 +13,5 @@ void evd_sheet_match_heading_units(struct evd_sheet_reader *reader, struct evd_r
  * differ only in brackets with a power. True unless there are none, or a person says that the words name the arms.
  */
 bool evd_sheet_arms_differ_in_unit(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet);
-
-/** Gives the headings their units' prefixes back, if arms' values in `(mL)` and `(L)` would otherwise be one outcome.
- */
-void evd_sheet_separate_units(struct evd_result_sheet *sheet);
-
-/**
- * "Flow mL" for the outcome that was read as "Flow L". In a load, only if the form has that spelling, so that the
- * project of an earlier release still takes its files.
- */
-struct evd_text evd_sheet_restore_prefixes(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
-                                           struct evd_text outcome);
 
 #endif

@@ -1,6 +1,5 @@
 /* Writes the drafts as recipes, with all that the headings say about their columns. */
 #include "evidenced/base/array.h"
-#include "synthesis/formats/sheets/propose/heading_units.h"
 #include "synthesis/formats/sheets/propose/propose.h"
 
 #include <assert.h>
@@ -324,16 +323,11 @@ static void add_estimate(const struct writing *writing) {
 
 static void name_outcome(const struct writing *writing) {
     const struct evd_sheet_draft *draft = writing->draft;
-    const struct evd_text whole = evd_sheet_restore_prefixes(writing->reader, writing->sheet, draft->outcome),
-                          name = evd_imported_name_fit(whole, EVD_SHEET_NAME_BYTES, writing->reader->arena);
+    const struct evd_text name = evd_imported_name_fit(draft->outcome, EVD_SHEET_NAME_BYTES, writing->reader->arena);
     size_t count = 0;
     for (size_t at = 0; at < writing->sheet->draft_count; at++)
         count += !writing->sheet->drafts[at].is_further;
     writing->recipe->is_newly_read = draft->is_further && count > 0;
-    if (!evd_text_equal(whole, draft->outcome)) {
-        writing->recipe->former_outcome = draft->outcome;
-        writing->recipe->is_newly_read |= evd_sheet_is_newly_read(writing->reader, draft->outcome);
-    }
     if (name.size_bytes > 0 && (count > 1 || draft->is_further))
         (void)add_text(writing, &writing->recipe->slots, EVD_HOLDS_OUTCOME, name);
     else if (!is_listed(name, "|adjusted|adj|unadjusted|crude|fully adjusted|multivariable|multivariate|reported|raw"))
@@ -414,7 +408,7 @@ static void add_names_of_tables(struct evd_sheet_reader *reader) {
         if (name == NULL ||
             *evd_sheet_position(reader, &reader->positions.shared_outcome, name, 1) == EVD_IMPORTED_NONE)
             continue;
-        if (recipe->former_outcome.size_bytes == 0) recipe->former_outcome = *name;
+        recipe->former_outcome = *name;
         *name = evd_sheet_name(reader, evd_text_print(reader->arena, EVD_TEXT_FMT ", " EVD_TEXT_FMT,
                                                       EVD_TEXT_ARG(reader->review.tables[recipe->yield.table].name),
                                                       EVD_TEXT_ARG(*name)));

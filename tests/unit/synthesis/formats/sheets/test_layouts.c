@@ -672,6 +672,7 @@ START_TEST(arms_with_different_powers_in_their_headings_are_not_compared_unasked
            "meanSd 10⁹ CFU n=40 21.4 6.2;\nmeanSd 10⁶ CFU* n=41 25 6.8;");
     expect(WITH_UNITS("×10⁹/L", "×109/L"), "", "? powers");
     expect(WITH_UNITS("mg", "g"), "", "? powers");
+    expect(WITH_UNITS("10 mL", "5 mL"), "", "meanSd 10 mL n=40 21.4 6.2;\n!? powers");
     expect(WITH_UNITS("mg/dL", "mmol/L"), "", "? powers");
     expect(WITH_UNITS("mL", "L"), "", "? powers");
     expect(WITH_UNITS("mL", "L"), "powers=units",
@@ -680,9 +681,8 @@ START_TEST(arms_with_different_powers_in_their_headings_are_not_compared_unasked
     expect(WITH_UNITS("µg", "g"), "", "? powers");
     expect("Study,Flow mL Intervention mean,Intervention SD,Intervention N,Flow L Control mean,Control SD,Control N\n"
            "Lund 2020,21.4,6.2,40,25,6.8,41",
-           "", "? powers");
-    expect(WITH_UNITS("ng/mL", "ng/mL"), "direction:ng L=lower", "!? ");
-    expect("Study,Flow mL MD,Lower reported,Upper reported\nLund 2020,2,1,3\nEk 2019,4,2,6", "direction:Flow L=lower",
+           "", "? columns");
+    expect("Study,Flow mL MD,Lower reported,Upper reported\nLund 2020,2,1,3\nEk 2019,4,2,6", "direction:Flow mL=lower",
            "Flow mL estimate MD\n2 1 3;\n!? direction:Flow");
     expect(WITH_UNITS("µL", "L"), "", "? powers");
     expect(WITH_UNITS("ng/mL", "ng/mL"), "",
