@@ -145,6 +145,8 @@ test('a selected number in words fills a cell, but not beside digits or as a par
   });
   gives(/no number/, '«two» thirds', '«two»-thirds', '«two» thousand', 'two thousand and «six»', '«one» and a half');
   gives(/no number/, '«someone»', 'two point «five»', '«two» point five', '«none» given');
+  gives(/no number/, 'a «one-sided» test', '«no one» died', 'the «twenty-first» day', 'minus «two»');
+  gives(/no number/, 'of-\n«ten»', '«three» hundredths', 'two–«three» weeks');
 });
 
 test('raised or lowered digits are no number, wherever they stand', () => {

@@ -8,12 +8,12 @@ const SMALL =
 const TENS = 'twenty thirty forty fifty sixty seventy eighty ninety'.split(' ');
 export const SPELT = String.raw`(?:${TENS.join('|')})(?:[-\s]+(?:${SMALL.slice(1, 10).join('|')}))?|${SMALL.join('|')}|none`;
 
-/** A part of "two thousand and six", "two thirds" or "two and a half" is not the number that the text means. */
-const LARGER_BEFORE = String.raw`(?<!\b(?:thousand|hundred|point),?\s(?:and\s)?)`;
-const LARGER_AFTER =
-  /^[-\s]+(?:thousand|[mb]illion|dozen|point\b(?![-\s]+scale)|and[-\s]a[-\s]half|half|(?:third|quarter|fourth|fifth|sixth|seventh|eighth|ninth|tenth)s?\b)/i;
+/** A part of "two thousand and six", "two thirds", "one-sided" or "no one" is not a number that the text means. */
+const PART_BEFORE = String.raw`(?<!\b(?:thousand|hundred|point|minus|no),?\s(?:and\s)?|\p{L}[-‐‑–]\s?)`;
+const PART_AFTER =
+  /^(?:[-‐‑–]\s?\p{L}|\s+(?:hundredth|thousand|[mb]illion|dozen|point\b|and[-\s]a[-\s]half|hal[fv]|(?:first|third|quarter|fourth|fifth|sixth|seventh|eighth|ninth|tenth)s?\b))/iu;
 const NUMBER = new RegExp(
-  String.raw`${LARGER_BEFORE}(?<![\p{L}-])(?:(?:${SPELT})\shundred(?:\s(?:and\s)?(?:${SPELT}))?|${SPELT})(?!\p{L})`,
+  String.raw`${PART_BEFORE}(?<![\p{L}-])(?:(?:${SPELT})\shundred(?:\s(?:and\s)?(?:${SPELT}))?|${SPELT})(?!\p{L})`,
   'giu',
 );
 
@@ -31,7 +31,7 @@ export const valueOfWords = (words: string): number =>
 export const speltNumbersIn = (text: string): { start: number; end: number; value: number }[] =>
   [...text.matchAll(NUMBER)].flatMap(({ 0: words, index: start }) => {
     const end = start + words.length;
-    const isExact = !/none/i.test(words) && !LARGER_AFTER.test(text.slice(end, end + 30));
+    const isExact = !/none/i.test(words) && !PART_AFTER.test(text.slice(end, end + 30));
     return isExact ? { start, end, value: valueOfWords(words) } : [];
   });
 
