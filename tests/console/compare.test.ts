@@ -5,7 +5,7 @@ import { haveSameNumbers } from '../../web/src/rules/wording.js';
 import { taskPath } from '../http/support/gold.js';
 import { body } from '../http/support/screening.js';
 import { audit, click, sees } from './browser.js';
-import { comparisonOf, difference, type Extracted } from './comparisons.js';
+import { comparisonOf, difference, showForm, type Extracted } from './comparisons.js';
 import { setUpStories, story } from './stories.js';
 
 setUpStories();
@@ -17,6 +17,8 @@ test('texts are rewordings only if they have the same numbers in the same order'
     ['1,200 adults, 1.50 mg', '1200 people took 1,5 mg'],
     ['aged 18-65', '18 to 65 years'],
     ['twice, p = .05', '2 times, p = 0.05'],
+    ['Twenty-two sites, for six weeks', '22 sites, in a 6-week trial'],
+    ['phase II', 'Phase 2'],
   ])
     assert.ok(haveSameNumbers(texts), texts[0]);
   for (const texts of [
@@ -27,6 +29,15 @@ test('texts are rewordings only if they have the same numbers in the same order'
     ['Aspirin 100 mg', 'Aspirin'],
     ['double-blind', 'single-blind'],
     ['from 1.2.2020', 'from 1.3.2020'],
+    ['a change of –0.5', 'a change of 0.5'],
+    ['for 6 weeks', 'for 6 months'],
+    ['50 mg', '50µg'],
+    ['aged < 65', 'aged ≥65'],
+    ['under 65', 'over 65'],
+    ['Phase II', 'Phase III'],
+    ['first-line', 'second-line'],
+    ['one third', 'one quarter'],
+    ['2 million', '2 billion'],
   ])
     assert.ok(!haveSameNumbers(texts), texts[0]);
 });
@@ -106,6 +117,33 @@ story('keys settle three extractions, typing settles nothing, and the paper foll
     ['Local pharmacies'],
     ['Two sessions'],
   ]);
+});
+
+story('a key, a double click or abandoned typing settles nothing unseen', async () => {
+  const { people, show } = await comparisonOf({
+    Ada: { ...ADA, isArmSize: true },
+    Ben: { ...BEN, arm: ADA.arm, isArmSize: true },
+  });
+  const page = await show(people[0]!);
+  const left = (count: number) => sees(page, `${count} differences left`);
+  const press = (key: string) => page.keyboard.press(key).then(() => page.keyboard.press('Escape'));
+  await left(5);
+  await showForm(page);
+  for (const key of ['2', 'w']) {
+    await page.locator('.pane-body:has(> .differences)').evaluate((pane) => pane.scrollTo(0, pane.scrollHeight));
+    await press(key);
+    await page.locator('.difference.current:focus').waitFor();
+    assert.equal(await page.locator('.difference.settled').count(), 0, key);
+  }
+  await page.getByRole('button', { name: 'Keep my wording' }).dispatchEvent('click', { detail: 2 });
+  const size = difference(page, 'Action plan: n');
+  await size.locator('.subject').click();
+  await press('o');
+  await page.keyboard.type('148');
+  await left(4);
+  assert.equal(await size.getByRole('textbox').inputValue(), '148');
+  await page.keyboard.press('Escape');
+  await left(5);
 });
 
 story('a third person sees letters, and a resolver finalises all that agree', async () => {

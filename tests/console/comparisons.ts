@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
+import { COPY_NOTE } from '../../web/src/components/answers/table/arm-size.js';
 import { OUTCOMES } from './templates.js';
 import type { Caller, Schemas } from '../http/support/caller.js';
 import { upload } from '../http/support/full_texts.js';
@@ -25,8 +26,10 @@ export const clickInMenu = (page: Page, name: string) => click(page, `More for t
 
 export type Extracted = {
   arm: string;
-  /** Of the first arm, at each time point. */
+  /** Of the first arm, at the last time point. */
   n: number;
+  /** It is the arm's n, of which each time point has a copy. */
+  isArmSize?: boolean;
   events: number;
   study: Tree;
   /** By the quoted value. */
@@ -41,7 +44,7 @@ const QUESTIONS: Schemas['QuestionInput'][] = [
   { id: 'dose', label: 'Intervention', kind: 'text' },
 ];
 
-function answersOf({ arm, n, events, study }: Extracted) {
+function answersOf({ arm, n, isArmSize, events, study }: Extracted) {
   const arms = [arm, 'Usual care'].map((name, at) => ({ $id: randomUUID(), arm: name, control: at === 1 }));
   const time = (name: string, numbers: Tree[]) => ({
     time: name,
@@ -49,7 +52,7 @@ function answersOf({ arm, n, events, study }: Extracted) {
   });
   const times = [
     time('3 months', [
-      { events: 12, participants: 150 },
+      { events: 12, participants: isArmSize ? n : 150 },
       { events: 20, participants: 151 },
     ]),
     time('6 months', [
@@ -74,7 +77,8 @@ export async function comparisonOf(extractions: Record<string, Extracted>, pdf =
     await body(person.ask('PUT', '/v1/me', { body: { name } }));
     const answers = answersOf(extracted).map((answer) => {
       const quote = extracted.quotes?.[String(answer.value)];
-      return { ...answer, ...(quote && { quotes: [{ ...quote, sha256 }] }) };
+      const notes = extracted.isArmSize && answer.value === extracted.n ? COPY_NOTE : undefined;
+      return { ...answer, notes, ...(quote && { quotes: [{ ...quote, sha256 }] }) };
     });
     await body(person.post(`${review.session()}/complete`, review.body({}, { answers })));
     people.push(person);

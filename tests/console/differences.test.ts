@@ -1,6 +1,7 @@
 // Which instances one choice in a comparison settles.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { COPY_NOTE } from '../../web/src/components/answers/table/arm-size.js';
 import { Differences } from '../../web/src/pages/conflicts/differences.js';
 import { suggestPairs } from '../../web/src/pages/conflicts/resolution-pairs.js';
 
@@ -100,4 +101,29 @@ test('the reasons for different judgements are no rewording, and neither is a bl
   assert.equal(isWording(false, ['Sealed', 'Envelopes', 'Opaque']), false);
   assert.equal(isWording(true, ['Sealed', 'Envelopes']), false);
   assert.equal(isWording(true, ['Sealed', 'Envelopes'], ['C']), true);
+});
+
+test('an arm’s n is one difference in all its results, unless a blank in one is not asked in another', () => {
+  const questions: any[] = [
+    { id: 'arm', kind: 'unit', measures: 'arm' },
+    { id: 'result', kind: 'unit', unit: 'arm' },
+    { id: 'n', kind: 'integer', unit: 'result', measures: 'participants' },
+  ];
+  const arm = { question: 'arm', element: 'drug' };
+  const named = (...path: any[]) => ({
+    question: path.at(-1).question,
+    path,
+    values: [{ candidate: 'A', value: 'x' }],
+  });
+  const results = ['deaths', 'strokes', 'bleeds'].map((element) => named(arm, { question: 'result', element }));
+  const sizes: any[] = results.map(({ path }, at) => ({
+    question: 'n',
+    path,
+    values: ['A', 'B'].map((candidate, more) => ({ candidate, value: 147 + more, notes: COPY_NOTE })),
+    notAsked: at === 2 ? ['C'] : undefined,
+  }));
+  const differences = new Differences(questions, [named(arm), ...results, ...sizes], 3);
+  const [deaths, strokes, bleeds] = sizes.map((row) => differences.repeatKeyOf(row));
+  assert.equal(deaths, strokes);
+  assert.notEqual(deaths, bleeds);
 });

@@ -34,8 +34,7 @@ export function CandidateCell({ difference, view, settling, isCurrent, candidate
       class={`candidate ${isTaken ? 'taken' : ''}`}
       aria-pressed={kind === 'pairing' ? undefined : isTaken}
       aria-keyshortcuts={hasKey ? String(column + 1) : undefined}
-      // The next difference unfolds under the pointer, where the second click of a double click would settle it.
-      onClick={({ detail }) => detail < 2 && !action.busy && settling.settle(difference, candidate)}
+      onClick={() => !action.busy && settling.settle(difference, candidate)}
     >
       {who}
       <span class="given">

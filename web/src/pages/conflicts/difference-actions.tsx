@@ -22,8 +22,7 @@ export function DifferenceActions({ difference, view, settling, isCurrent }: Dif
       class="quiet"
       aria-pressed={!isOpen && keeps === Boolean(form.tree.answerAt(row))}
       disabled={action.busy}
-      onClick={({ detail }) =>
-        detail < 2 &&
+      onClick={() =>
         settling.settle(
           difference,
           differences.asked(row).find((candidate) => keeps === Boolean(givenBy(row, candidate)))!,

@@ -24,6 +24,7 @@ export function DifferenceRow({ wasRefused, ...props }: DifferenceProps & { wasR
   return (
     <div
       class={`difference ${kind} ${isOpen ? 'undecided' : 'settled'} ${isCurrent ? 'current' : ''}`}
+      data-difference={id}
       role="group"
       aria-label={label}
       aria-current={isCurrent || undefined}

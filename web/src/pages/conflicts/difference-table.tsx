@@ -10,6 +10,11 @@ import type { Settling } from './use-settling';
 
 type Props = { view: Reconciling; settling: Settling; wasRefused: boolean };
 
+/** The rows move with each choice, so the second click of a double click would land on another button. */
+function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail > 1 && (event.target as Element).closest('button')) event.stopPropagation();
+}
+
 export function DifferenceTable({ view, settling, wasRefused }: Props) {
   const { differences, list, action } = view;
   const { position, current, reworded } = settling;
@@ -49,6 +54,7 @@ export function DifferenceTable({ view, settling, wasRefused }: Props) {
       aria-label="Differences"
       aria-busy={action.busy}
       tabIndex={-1}
+      onClickCapture={ignoreSecondClick}
     >
       <div class="difference people">
         <h2 aria-live="polite">{left === 0 ? 'No differences left' : `${count(left, 'difference')} left`}</h2>

@@ -30,8 +30,8 @@ export const givenBy = (row: Row, candidate: string) => row.values.find((given) 
 /** The blank of a reviewer who was never asked says nothing. */
 export const wasAsked = (row: Row, candidate: string): boolean => !row.notAsked?.includes(candidate);
 
-const signatureOf = ({ question, values }: Row) =>
-  JSON.stringify([question, values.map(({ candidate, value }) => [candidate, value])]);
+const signatureOf = ({ question, values, notAsked = [] }: Row) =>
+  JSON.stringify([question, values.map(({ candidate, value }) => [candidate, value]), notAsked]);
 
 function editOf(row: Row, candidate: string): Edit {
   const { value, notes, quotes } = givenBy(row, candidate) ?? {};
@@ -300,6 +300,11 @@ export class Differences {
   /** The edits that take a reviewer's answer in `row`, and in the rows that follow from it. */
   pick(row: Row, candidate: string, open: Set<string>): Edit[] {
     return [row, ...this.#followers(row, candidate, open)].map((each) => editOf(each, candidate));
+  }
+
+  /** The edits that leave a row without an answer. An arm's results go with it. */
+  leaveOut(row: Row): Edit[] {
+    return [row, ...this.#resultsOf(row)].map(({ question, path }) => ({ question, path }));
   }
 
   /** The list of unreported numbers beside a number, if the reviewers' lists differ in that number alone. */

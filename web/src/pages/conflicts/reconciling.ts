@@ -12,6 +12,8 @@ export type Reconciling = {
   action: Action;
   /** Takes a reviewer's answers. Returns what reverts that. */
   pick: (rows: Row[], candidate: string) => () => void;
+  /** Returns what puts the choices in these rows back as they are now. */
+  checkpoint: (rows: Row[]) => () => void;
   /** Makes each first group the same instance as its second, under the second's name. */
   pair: (...pairs: [Row[], Row[]][]) => Promise<void>;
   /** Lists the instances of a suggested pairing one by one. */

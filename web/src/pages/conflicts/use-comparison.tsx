@@ -90,6 +90,14 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
       form.apply(picked.flatMap((row) => differences.pick(row, candidate, stillOpen)));
       return form.prepareUndo([]);
     },
+    checkpoint(marked) {
+      const earlier = autosave.resolution;
+      return () => {
+        if (autosave.resolution === earlier) return;
+        autosave.set(revert(autosave.resolution, earlier, marked));
+        form.apply([]);
+      };
+    },
     async pair(...groups) {
       const undecided = list.flatMap((each) =>
         ['pairing', 'unmatched'].includes(each.kind) && each.isOpen ? each.groups : [],

@@ -15,6 +15,19 @@ export type Position = { id?: string; isPast?: boolean; isTyping?: boolean };
 
 export type Settling = ReturnType<typeof useSettling>;
 
+/** How far inside its row's edge a difference begins to be legible. */
+const MARGIN_PX = 32;
+
+/** False if its row is scrolled away, or covered by a bar or by the paper. */
+function isInView({ id }: Difference): boolean {
+  const row = document.querySelector(`[data-difference="${CSS.escape(id)}"]`)!;
+  const { left, top, width, height } = row.getBoundingClientRect();
+  const margin = Math.min(MARGIN_PX, height / 2);
+  return [margin, height / 2, height - margin].some((y) =>
+    row.contains(document.elementFromPoint(left + width / 2, top + y)),
+  );
+}
+
 export function useSettling(view: Reconciling) {
   const { differences, list, action } = view;
   const [position, moveTo] = useState<Position>({});
@@ -53,16 +66,22 @@ export function useSettling(view: Reconciling) {
   const canType = (difference: Difference) => ['answer', 'wording', 'name'].includes(difference.kind);
   const typeAnother = ({ id }: Difference) => moveTo({ id, isTyping: true });
 
+  /** The keys work on the whole page, so one only shows a difference that is out of view. */
+  const onceSeen = (difference: Difference, command: (hold?: Hold) => void) => (hold?: Hold) =>
+    isInView(difference) ? command(hold) : moveTo({ id: difference.id });
+
   const takers = differences.candidates
     .slice(0, MOST_KEYS)
     .map((candidate, at): [string, ((hold?: Hold) => void) | undefined] => [
       String(at + 1),
-      current && canTake(current, candidate) ? (hold) => settle(current, candidate, hold) : undefined,
+      current && canTake(current, candidate)
+        ? onceSeen(current, (hold) => settle(current, candidate, hold))
+        : undefined,
     ]);
   const guard = { isBusy: action.busy, standsAlone: true };
   // A pairing goes to the server, so it cannot be reverted.
   useShortcuts(Object.fromEntries(takers), { ...guard, kind: current?.kind === 'pairing' ? 'deferred' : 'instant' });
-  useShortcuts({ w: reworded.length > 0 ? keepWording : undefined }, { ...guard, kind: 'instant' });
+  useShortcuts({ w: reworded[0] && onceSeen(reworded[0], keepWording) }, { ...guard, kind: 'instant' });
   // Deferred, or the field would take the rest of a word such as "other".
   useShortcuts({ o: current && canType(current) ? () => typeAnother(current) : undefined }, guard);
   useShortcuts({ n: () => pass(current) }, { kind: 'instant' });
