@@ -305,6 +305,22 @@ test('a reconciler approves only a form with consensus, and reads only her own a
   await verified(review);
 });
 
+test('a reconciler’s approval skips her own study while a colleague is still extracting it', async () => {
+  const review = await Review.ready(daemon, 1, { target: 2, cap: 3 });
+  const ada = await review.member('reviewer', 'reconciler');
+  const [ben, cleo] = [await review.member('reviewer'), await review.member('reviewer')];
+  const form = `${review.path}/forms/${review.form}`;
+  await body(review.admin.post(`${form}/consensus`, { consensus: true }));
+  await body(cleo.post(`${review.session()}/save`, review.body({ randomised: false })));
+  for (const person of [ada, ben])
+    await body(person.post(`${review.session()}/complete`, review.body({ randomised: false })));
+  const preview = async (person: typeof ada) =>
+    (await posted(person, `${form}/tasks/approve`, { dryRun: true })).result.approval;
+  assert.equal((await ada.post(`${taskPath(review)}/task/start`, {})).json.reason, 'reviewedTheStudy');
+  assert.deepEqual(await preview(ada), { approved: 0, differing: 0, skipped: 1 });
+  assert.deepEqual(await preview(await review.member('reconciler')), { approved: 1, differing: 0, skipped: 0 });
+});
+
 test('the notice of an assignment is resolved when the assignment ends', async () => {
   const made = await Extraction.done(daemon, 2),
     { review } = made,
