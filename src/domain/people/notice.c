@@ -6,11 +6,11 @@
 
 const char *evd_notice_message(const struct evd_notice_content *content) {
     static const char *const messages[] = {
-        [EVD_NOTICE_ASSIGNED] = "A study was assigned to you for reconciliation",
+        [EVD_NOTICE_ASSIGNED] = "You were asked to compare the extractions of a study",
         [EVD_NOTICE_ASSIGNMENT_RELEASED] = "One of your assignments was released",
         [EVD_NOTICE_ASSIGNMENT_EXPIRING] = "One of your assignments expires soon",
         [EVD_NOTICE_ASSIGNMENT_EXPIRED] = "One of your assignments has expired",
-        [EVD_NOTICE_INPUTS_CHANGED] = "The reviews that you are reconciling have changed",
+        [EVD_NOTICE_INPUTS_CHANGED] = "The extractions that you are comparing have changed",
         [EVD_NOTICE_REVIEW_REQUESTED] = "You were asked for an extra review",
         [EVD_NOTICE_REVIEW_RETURNED] = "A review that you requested is complete",
         [EVD_NOTICE_QUERY_RAISED] = "A final answer was queried",

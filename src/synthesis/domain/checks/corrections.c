@@ -16,7 +16,7 @@ struct correction {
     int64_t version;
 };
 
-/* Only administrators get the name: a reconciler must not learn who the candidates are. */
+/* Only administrators get the name: a resolver must not learn who the candidates are. */
 static void note(struct evd_checks *checks, const struct evd_gold_snapshot *gold, struct correction correction) {
     struct evd_text author = evd_checks_name(checks, correction.author).text;
     if (author.size_bytes == 0 || !evd_authority_has(checks->viewer, EVD_CAN_ADMINISTER))
@@ -97,7 +97,7 @@ void evd_check_reconciled_task(struct evd_checks *checks, const struct evd_gold_
                                const struct evd_reconciled_task *reconciled) {
     if (!evd_uuid_equal(reconciled->task->saved, gold->saved))
         note(checks, gold,
-             (struct correction){.role = "A reconciler",
+             (struct correction){.role = "A resolver",
                                  .action = "changed the comparison, and has not chosen Finalise",
                                  .record = reconciled->task->saved});
     for (size_t i = 0; i < reconciled->member_count; i++) {
@@ -106,7 +106,7 @@ void evd_check_reconciled_task(struct evd_checks *checks, const struct evd_gold_
         note(checks, gold,
              (struct correction){.author = reconciled->members[i]->investigator,
                                  .is_for_anybody = !evd_authority_has(reconciled->members[i], EVD_CAN_SEE_OTHERS),
-                                 .role = "A reconciler",
+                                 .role = "A resolver",
                                  .action = action,
                                  .record = reconciled->drafts[i]->base.id,
                                  .version = reconciled->drafts[i]->base.version});
