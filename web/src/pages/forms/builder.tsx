@@ -1,5 +1,5 @@
 // The builder: the questions beside their preview, and the way to publish them.
-import { useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { FormTree, type Question } from '../../rules/tree';
 import { isWorkAtRisk, KEEP_TAB_OPEN } from '../../api/storage';
@@ -33,6 +33,9 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
   const templates = useTemplates(api.client).value;
   const action = useAction();
   const [open, setOpen] = useState<string>();
+  // A new or folded question can take the focus only once it is drawn. By the next frame, a key may have gone astray.
+  const [shown, setShown] = useState<{ id: string }>();
+  useLayoutEffect(() => shown && document.getElementById(`title/${shown.id}`)?.focus(), [shown]);
   const [isPublishing, setIsPublishing] = useState(false);
   const picker = useRef<HTMLInputElement>(null);
   const checked = useRef<Question[]>([]);
@@ -65,8 +68,7 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
 
   function show(id: string) {
     setOpen(id);
-    // A new or folded question can take the focus only once it is drawn.
-    requestAnimationFrame(() => document.getElementById(`title/${id}`)?.focus());
+    setShown({ id });
   }
 
   const asFile = async () => {
