@@ -1,5 +1,5 @@
 import type { Schemas } from '@evidenced/client';
-import { titleOf } from '../../rules/format';
+import { authorYear, titleOf } from '../../rules/format';
 import { Icon } from '../../ui/icon';
 import { Badge } from '../../ui/layout';
 import type { Panes } from './use-panes';
@@ -7,9 +7,11 @@ import type { Panes } from './use-panes';
 /** Names the study in a workspace's bar, and opens its record. */
 export function StudySubject({ study, panes }: { study: Schemas['StudyView']; panes: Panes }) {
   const title = titleOf({ title: study.title });
+  const name = study.authors && authorYear(study);
   return (
     <>
       <div class="study-subject">
+        {name && <b dir="auto">{name}</b>}
         <h2 dir="auto" title={title} aria-live="polite" aria-atomic>
           {title}
         </h2>
