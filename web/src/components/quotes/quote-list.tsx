@@ -3,22 +3,19 @@ import { passageOf, type Quote } from '../../rules/quote';
 
 type Props = {
   quotes?: Quote[];
-  /** Whose quotes they are, if the surroundings do not say. */
-  author?: string;
   onRemove?: (quote: Quote) => void;
 };
 
 /** Pressing a quote shows it in the page's viewer. */
-export function QuoteList({ quotes, author, onRemove }: Props) {
+export function QuoteList({ quotes, onRemove }: Props) {
   if (!quotes?.length) return null;
   return (
-    <ul class="quotes" aria-label={author ? `Quotes: ${author}` : 'Quotes'}>
+    <ul class="quotes" aria-label="Quotes">
       {quotes.map((quote) => (
         <li>
           <button type="button" class="quote" title={quote.text} onClick={() => showPassage(passageOf(quote))}>
             <span>
-              <b>{author ? `${author}, page ${quote.page}` : `Page ${quote.page}`}</b>{' '}
-              {quote.figure ? quote.text : `“${quote.text}”`}
+              <b>Page {quote.page}</b> {quote.figure ? quote.text : `“${quote.text}”`}
             </span>
           </button>
           {onRemove && (
