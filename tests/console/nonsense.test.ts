@@ -4,7 +4,7 @@ import { Amending } from '../http/support/amending.js';
 import { asOperator, type Schemas } from '../http/support/caller.js';
 import { approve } from '../http/support/gold.js';
 import { body } from '../http/support/screening.js';
-import { audit, card, click, clickMore, problem, sees } from './browser.js';
+import { audit, card, click, problem, sees } from './browser.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 
 setUpStories();
@@ -43,7 +43,9 @@ story(
     await audit(page, 'checks-link');
     await click(page.getByRole('dialog'), 'Use as main report');
     await problem(page, 'One trial may count twice').waitFor({ state: 'detached' });
-    await clickMore(problem(page, 'The paper is retracted'), 'Dismiss…');
+    await problem(page, 'The paper is retracted')
+      .getByRole('button', { name: /^Dismiss / })
+      .click();
     await page.getByLabel('Reason').fill('Intended');
     await click(page, 'Dismiss it');
     await page.getByText('1 dismissed').click();

@@ -116,7 +116,10 @@ const remediesFor = (verdicts: Verdicts): Remedies => ({
   async findings(page) {
     await sees(page, 'The study has final answers, but is no longer included.');
     await sees(page, 'Elderly');
-    await clickMore(page.locator('.problem'), 'Dismiss…');
+    await page
+      .locator('.problem')
+      .getByRole('button', { name: /^Dismiss / })
+      .click();
     await page.getByRole('dialog').getByLabel('Reason').fill('The criteria changed');
     await click(page, 'Dismiss it');
     await sees(page, '1 dismissed');

@@ -9,20 +9,7 @@ import { approve } from '../../http/support/gold.js';
 import { cells, flatten, questions } from '../../http/support/results.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
-import {
-  audit,
-  card,
-  click,
-  clickMore,
-  faults,
-  launch,
-  MARKUP,
-  newProfile,
-  problem,
-  sees,
-  skip,
-  visit,
-} from '../browser.js';
+import { audit, card, click, faults, launch, MARKUP, newProfile, problem, sees, skip, visit } from '../browser.js';
 
 async function extracted(daemon: Daemon): Promise<Review> {
   const review = await Review.create(daemon),
@@ -79,7 +66,9 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   await click(page, 'Correct the number');
   await sees(page, 'No differences left');
   await page.goBack();
-  await clickMore(problem(page, 'The paper is retracted'), 'Dismiss…');
+  await problem(page, 'The paper is retracted')
+    .getByRole('button', { name: /^Dismiss / })
+    .click();
   await page.getByLabel('Reason').fill(`For a sensitivity analysis ${MARKUP}`);
   await click(page, 'Dismiss it');
   await page.getByText('1 dismissed').click();

@@ -3,7 +3,7 @@ import { nameOf, useMembers } from '../../components/members/members';
 import { labelOf } from '../../rules/finding-kinds';
 import { factOf, type FoldedFinding, type Subject } from '../../rules/findings';
 import { dateTime } from '../../rules/format';
-import { FindingMenu } from './finding-menu';
+import { DismissButton } from './dismiss-button';
 import { FindingStudies } from './finding-studies';
 import { FixButton } from './fix-button';
 
@@ -32,7 +32,7 @@ export function FindingRow({ finding, subject, isNext }: Props) {
         )}
       </div>
       <FixButton finding={finding} stage={stage?.id} isNext={isNext} />
-      <FindingMenu finding={finding} of={`${subject.name}: ${label}`} />
+      <DismissButton finding={finding} of={`${subject.name}: ${label}`} />
     </li>
   );
 }

@@ -2,7 +2,6 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { isAcceptable, type FoldedFinding } from '../../rules/findings';
 import { Button } from '../../ui/controls';
-import { MoreMenu } from '../../ui/more-menu';
 import { ReasonDialog } from '../../ui/reason-dialog';
 
 /** The usual reasons to dismiss a finding, which need no typing. */
@@ -12,8 +11,8 @@ const CONFIRMATIONS: Record<string, { label: string; reason: string }> = {
   likelySlip: { label: 'I checked the numbers', reason: 'The numbers were checked against the paper.' },
 };
 
-/** The ways to dismiss an open finding. */
-export function FindingMenu({ finding, of }: { finding: FoldedFinding; of: string }) {
+/** `of` tells the buttons of a page apart. */
+export function DismissButton({ finding, of }: { finding: FoldedFinding; of: string }) {
   const { api, hasRole, archived } = useProject();
   const [isAsking, setAsking] = useState(false);
   if (!hasRole('admin') || archived || finding.accepted || finding.analysisCount || !isAcceptable(finding)) return null;
@@ -22,10 +21,9 @@ export function FindingMenu({ finding, of }: { finding: FoldedFinding; of: strin
   const confirmation = finding.studyCount === 1 && CONFIRMATIONS[finding.kind];
   return (
     <>
-      <MoreMenu of={of}>
-        {confirmation && <Button onClick={() => dismiss(confirmation.reason)}>{confirmation.label}</Button>}
-        <Button onClick={() => setAsking(true)}>Dismiss…</Button>
-      </MoreMenu>
+      <button type="button" class="quiet dismiss" aria-label={`Dismiss ${of}`} onClick={() => setAsking(true)}>
+        Dismiss
+      </button>
       {isAsking && (
         <ReasonDialog
           title="Dismiss this problem"
@@ -35,6 +33,13 @@ export function FindingMenu({ finding, of }: { finding: FoldedFinding; of: strin
           onClose={() => setAsking(false)}
         >
           <p class="muted">{finding.effect}</p>
+          {confirmation && (
+            <div class="row">
+              <Button onClick={() => dismiss(confirmation.reason).then(() => setAsking(false))}>
+                {confirmation.label}
+              </Button>
+            </div>
+          )}
         </ReasonDialog>
       )}
     </>
