@@ -5,7 +5,7 @@ import { matching, namedFirst, OTHER_NAMES, studyNameOf } from '../../web/src/ap
 import { headingsOf } from '../../web/src/rules/abstract.js';
 import { conclusionsOf } from '../../web/src/rules/conclusions.js';
 import { funnelOf, heightOf, ownWorkOf } from '../../web/src/rules/funnel.js';
-import { countsByPlace, nextWorkPath, overviewAfterVote } from '../../web/src/rules/todo.js';
+import { countsByPlace, nextWorkPath, overviewAfterVote, remedyOf } from '../../web/src/rules/todo.js';
 
 const step = (kind: string, stageId: string, done: number, total: number, rest = {}) => ({
   kind,
@@ -114,4 +114,9 @@ test('a study is found by the name that a plot gives it, and a page by what one 
   assert.deepEqual(order('elstowe'), [1, 2, 0]);
   const page = { href: '', icon: 'results', name: 'Summary of findings', otherNames: OTHER_NAMES['findings'] } as const;
   assert.deepEqual(matching([page], 'grade'), [page]);
+});
+
+test('unpublished criteria lead to the protocol, and an unpublished form to the forms', () => {
+  const pathOf = (step: string) => remedyOf({ kind: 'unpublished', step, count: 1 } as any).path;
+  assert.deepEqual(['screening', 'extraction'].map(pathOf), ['protocol?section=criteria', 'forms']);
 });

@@ -21,7 +21,9 @@ export function remedyOf({ kind, step, stageId, studyId, investigatorId }: Todo)
     case 'pairs':
       return onPage('Check the pairs', 'duplicates');
     case 'unpublished':
-      return onPage('Open the forms', 'forms');
+      return step === 'screening'
+        ? onPage('Open the criteria', 'protocol', 'protocol?section=criteria')
+        : onPage('Open the forms', 'forms');
     case 'external':
       return onPage('Finish moving in', 'move-in', `move-in/${stageId}`);
     case 'votes':
