@@ -60,6 +60,19 @@ test('the authors’ phrases stand in the sentence, and the names stay in its le
   );
 });
 
+test('the brief sentence leaves out a time that the row’s follow-up states, and the printed table keeps it', async () => {
+  for (const [followUp, brief] of [
+    ['5 years', /^The intervention/],
+    ['Median 4 years', /^5 years: the/],
+  ] as const) {
+    const made = await review([counts('Death', 90, 60)]);
+    await confirm(made, DEATH);
+    const [row] = await rateAll(made, { size: 'moderate' }, { outcome: 'Death', followUp });
+    assert.match(row!.briefStatement!, brief);
+    assert.match(row!.cells[7]!.lines[0]!, /^5 years: the/);
+  }
+});
+
 test('a total of one subgroup names it', async () => {
   for (const settings of [{}, { subgroupsWithin: 'participants', subgroups: [{ name: 'Women' }] }]) {
     const made = await reviewOf(

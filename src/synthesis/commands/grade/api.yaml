@@ -281,6 +281,7 @@ types:
       certaintyText: As it is printed, such as "Moderate (outdated)" or "Not rated".
       statement: The sentence of a current rating. It has `[outcome]` where it needs an `outcomePhrase`.
       phrases: Only for a row with a result of an analysis.
+      briefStatement: The generated sentence for a place under the row's name and follow-up, which it does not repeat. Only in the present tables.
       lacksPhrases: The sentence of its current rating needs a phrase that is not stored. It is a gap in the manuscript.
       conclusion: Absent without a rating or a result.
       change: What has changed since an outdated rating was made.

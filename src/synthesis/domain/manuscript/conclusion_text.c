@@ -73,7 +73,8 @@ static const char *lead_of(const struct sentence *sentence, struct evd_conclusio
     const struct evd_text outcome =
         evd_name_without_stop(evd_text_from(evd_meta_name(subject->outcome, "Outcome", sentence->arena)));
     const char *list = "";
-    if (!subject->outcome_states_time && !evd_title_ends_with_part(subject->outcome, subject->time, sentence->arena))
+    if (!subject->outcome_states_time && !evd_text_equal_ignoring_case(heading.time, subject->time) &&
+        !evd_title_ends_with_part(subject->outcome, subject->time, sentence->arena))
         list = with_name(sentence, list, "", subject->time);
     if (!evd_title_ends_with_part(subject->outcome, subject->subgroup, sentence->arena) &&
         !evd_text_equal(subject->subgroup, subject->time))

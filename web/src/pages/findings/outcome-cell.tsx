@@ -5,7 +5,7 @@ import { COLUMN, linesOf, sizeOf } from '../../rules/findings-columns';
 export function OutcomeCell({ row, subjects }: { row: Schemas['GradeRowView']; subjects: string }) {
   const { link, archived } = useProject();
   const { outcome, analysisId, result, state, request, lacksPhrases } = row;
-  const meaning = linesOf(row, COLUMN.meaning);
+  const meaning = row.briefStatement ? [row.briefStatement] : linesOf(row, COLUMN.meaning);
   return (
     <>
       {analysisId && result ? <a href={link('analyses', analysisId)}>{outcome}</a> : <b>{outcome}</b>}

@@ -24,7 +24,7 @@ struct evd_conclusion_numbers {
 
 /* What stands above a sentence, which its lead then omits. */
 struct evd_conclusion_heading {
-    struct evd_text outcome;
+    struct evd_text outcome, time;
     bool has_sides;
 };
 

@@ -358,7 +358,8 @@ static const char *low_start_note(const struct evd_grade_row_view *row, const st
                : "Non-randomised studies start at low certainty.";
 }
 
-static void show_current_rating(struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
+static void show_current_rating(const struct run *run, struct evd_grade_cells *cells,
+                                const struct evd_evidence *evidence) {
     struct evd_grade_row_view *row = cells->row;
     const struct evd_grade_judgement *judgement = row->rating->judgement;
     if (judgement->design.value == EVD_GRADE_DESIGN_NON_RANDOMISED)
@@ -375,18 +376,22 @@ static void show_current_rating(struct evd_grade_cells *cells, const struct evd_
     const struct evd_text statement = is_by_authors ? judgement->statement : conclude(cells, evidence);
     if (statement.size_bytes == 0) return;
     row->statement = evd_grade_sentence(statement, cells->arena);
+    if (is_by_authors || evidence == NULL) {
+        evd_grade_line(cells, EVD_GRADE_COLUMN_STATEMENT, row->statement.bytes);
+        return;
+    }
     /* The table's title or columns state the sides. */
-    const struct evd_conclusion_heading heading = {.outcome = row->outcome, .has_sides = true};
-    evd_grade_line(
-        cells, EVD_GRADE_COLUMN_STATEMENT,
-        is_by_authors || evidence == NULL
-            ? row->statement.bytes
-            : evd_evidence_statement(evidence, row->certainty.value, judgement->size.value, heading, cells->arena)
-                  .bytes);
+    struct evd_conclusion_heading heading = {.outcome = row->outcome, .has_sides = true};
+    const int certainty = row->certainty.value, size = judgement->size.value;
+    evd_grade_line(cells, EVD_GRADE_COLUMN_STATEMENT,
+                   evd_evidence_statement(evidence, certainty, size, heading, cells->arena).bytes);
+    heading.time = evd_text_trim(evidence->row->follow_up);
+    if (run->sources.protocol != NULL)
+        row->brief_statement = evd_evidence_statement(evidence, certainty, size, heading, cells->arena);
 }
 
 /* An outdated rating keeps its level, but not its reasons or its sentence, which are about another result. */
-static void show_rating(struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
+static void show_rating(const struct run *run, struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
     struct evd_grade_row_view *row = cells->row;
     bool is_outdated = row->state.value == EVD_GRADE_STATE_OUTDATED;
     row->certainty_text =
@@ -397,7 +402,7 @@ static void show_rating(struct evd_grade_cells *cells, const struct evd_evidence
                                              is_outdated ? " (outdated)" : "");
     }
     evd_grade_line(cells, EVD_GRADE_COLUMN_CERTAINTY, row->certainty_text.bytes);
-    if (row->state.value == EVD_GRADE_STATE_CURRENT) show_current_rating(cells, evidence);
+    if (row->state.value == EVD_GRADE_STATE_CURRENT) show_current_rating(run, cells, evidence);
     if (!is_outdated) return;
     row->change = change_of(row, evidence, cells->arena);
     evd_grade_footnote(
@@ -442,7 +447,7 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
         row->problem = evd_text_from(evidence.problem);
         evd_grade_line(&cells, EVD_GRADE_COLUMN_STATEMENT, evidence.problem);
     }
-    show_rating(&cells, evidence.pooling == NULL ? NULL : &evidence);
+    show_rating(run, &cells, evidence.pooling == NULL ? NULL : &evidence);
     run->has_unknown_design |= rating != NULL && rating->judgement->design.value == EVD_GRADE_DESIGN_NON_RANDOMISED &&
                                evidence.pooling != NULL && may_be_randomised(row, &evidence);
     row->conclusion = evd_row_conclusion(row, stored, evidence.pooling == NULL ? NULL : &evidence, arena);
