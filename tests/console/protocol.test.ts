@@ -121,6 +121,24 @@ story('an import asks how the search was run, and an amendment gets its reason',
     amendments.map(({ kind, reason }) => `${kind}: ${reason}`),
     ['criteria: No translator', 'question: Few trials used a placebo'],
   );
+
+  // Neither a reason without a change nor that of an undone change may explain an earlier amendment.
+  const { version, statements }: Schemas['Protocol'] = await protocolOf(review);
+  const change = (baseVersion: number, members: object) =>
+    body(review.admin.post(`${review.path}/protocol`, { baseVersion, statements: { ...statements, ...members } }));
+  await change(version, { population: 'Men' });
+  await change(version + 1, { population: 'Women' });
+  await change(version + 2, { population: 'Women', comparator: 'Sham' });
+  await page.reload();
+  await click(page, 'Edit the comparator');
+  await textbox(page, 'Reason for the amendment').fill('By mistake');
+  await save(page, 'Question');
+  await sees(page, 'This is the saved text.');
+  await textbox(page, 'Comparator').fill('Any control');
+  await save(page, 'Question');
+  await sees(page, 'Edit the comparator');
+  const { summary, reason } = (await protocolOf(review)).amendments.at(-1);
+  assert.deepEqual([summary, reason], ["The review's population was changed.", undefined]);
 });
 
 story('the overview of an imported review asks for no screening until an update begins', async () => {

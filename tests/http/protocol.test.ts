@@ -124,9 +124,11 @@ test('criteria and the question are amended only after a vote, and a reason can 
   await republishProfile(review, screening.profile, { ...DUAL, criteria: 'Adults' });
   await body(state(review, 0, { population: 'Men' }));
   await body(state(review, 1, { population: 'Adults' }));
+  assert.ok(!(await read(review)).questionIsBinding);
   for (const reviewer of [await review.member('reviewer'), await review.member('reviewer')])
     await body(screening.decide(reviewer, review.studies[0]!, 'include', { profileVersion: 2 }));
   assert.deepEqual(await summaries(review), []);
+  assert.ok((await read(review)).questionIsBinding);
 
   await republishProfile(review, unused.profile, { ...DUAL, criteria: 'Trials' });
   await republishProfile(review, screening.profile, { ...DUAL, criteria: 'Adults\nIn English' });
@@ -176,6 +178,16 @@ test('outcomes and analyses are amended after the first saved form, however long
   const [changed, outcomes, ...others] = await summaries(review);
   assert.deepEqual([changed, others], ['The analysis “Falls” was changed in its statistical model.', []]);
   assert.match(outcomes!, /^Outcomes were added to the form/);
+});
+
+test('a saved form binds the question, although nobody has voted', async () => {
+  const review = await Review.ready(daemon, 1);
+  await body(state(review, 0, { population: 'Men' }));
+  assert.ok(!(await read(review)).questionIsBinding);
+  await body((await review.member('reviewer')).post(`${review.session()}/save`, review.body({ randomised: true })));
+  assert.ok((await read(review)).questionIsBinding);
+  await body(state(review, 1, { population: 'Adults' }));
+  assert.deepEqual(await summaries(review), ["The review's population was changed."]);
 });
 
 test('an amendment names a subgroup that was added', async () => {

@@ -56,6 +56,7 @@ types:
       unlistedAmendments: Likewise for amendments.
       analysesEnteredLate: The first analysis was stored after the first save of its form.
       modelChosenLate: An analysis left the default model after the work began, before the review had chosen methods or a version. That is no amendment.
+      questionIsBinding: A change to a stated part of the question would now be an amendment, because work has begun or a version is saved. Only with the lists.
       undoneSettings: How many settings were changed after the work began and then restored. They are no amendments.
   protocol_statements:
     description: What only the authors can state.

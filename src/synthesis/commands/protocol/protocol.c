@@ -219,7 +219,7 @@ static void view_read(struct evd_call *call) {
     evd_reader_fetch(call);
     bool has_lists =
         evd_authority_has(call->membership, EVD_CAN_EXPORT) && evd_call_argument(call, &statements_only).number == 0;
-    unsigned parts = has_lists ? EVD_PROTOCOL_ALL : EVD_PROTOCOL_STATEMENTS;
+    unsigned parts = has_lists ? EVD_PROTOCOL_ALL | EVD_PROTOCOL_BINDING : EVD_PROTOCOL_STATEMENTS;
     view->outcome = evd_protocol_read(call, UINT64_MAX, parts, &view->protocol);
 }
 

@@ -107,7 +107,8 @@ struct evd_outcome evd_protocol_read(struct evd_call *call, evd_stamp cut, unsig
     reading.protocol.version = stated == NULL ? 0 : stated->seq;
     reading.protocol.statements = stated == NULL ? EVD_NEW(arena, struct evd_protocol_statements) : stated->statements;
     if ((parts & EVD_PROTOCOL_SEARCHES) != 0) evd_protocol_read_searches(&reading);
-    if ((parts & EVD_PROTOCOL_AMENDMENTS) != 0) evd_protocol_read_amendments(&reading);
+    if ((parts & EVD_PROTOCOL_AMENDMENTS) != 0)
+        evd_protocol_read_amendments(&reading, (parts & EVD_PROTOCOL_BINDING) != 0);
     if (reading.is_corrupt) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     *ret_protocol = reading.protocol;
     return evd_ok();

@@ -28,6 +28,8 @@ struct changes {
     unsigned stated;
     struct evd_review_scope scope; /* the latest that was stated */
     evd_stamp planned;
+    bool asks_binding;                       /* would the next edit of the question count? */
+    bool has_period;                         /* a version has ended a period */
     const struct evd_project_origin *origin; /* NULL unless the project was imported */
     struct evd_glossary *glossary;           /* of the forms with several versions */
     struct evd_question_names names;         /* of those, and of the others whose questions an analysis names */
@@ -246,11 +248,19 @@ static bool was_updated(const struct evd_update_history *updates, evd_uuid versi
     return false;
 }
 
+static bool has_any_work(const struct changes *changes) {
+    return evd_uuid_map_get(&changes->began, evd_uuid_nil()) != NULL;
+}
+
+static bool seeks_any_work(const struct changes *changes) {
+    return changes->asks_binding && !has_any_work(changes);
+}
+
 static void read_periods(struct changes *changes) {
     struct evd_protocol_reading *reading = changes->reading;
     const struct evd_update_history *updates;
     struct evd_plan_edit *edits = changes->edits;
-    if (changes->edit_count == 0) return;
+    if (changes->edit_count == 0 && !seeks_any_work(changes)) return;
     EVD_WANT(reading->call, UPDATE_HISTORY, reading->call->ids.project, &updates);
     evd_reader_fetch(reading->call);
     size_t version_count = 0;
@@ -259,6 +269,7 @@ static void read_periods(struct changes *changes) {
             const struct evd_flow_report *version = batch.records[i];
             if (version->flow == NULL || version->base.stamp > reading->cut) continue;
             if (version->files.count == 0 && !was_updated(updates, version->base.id, reading->cut)) continue;
+            changes->has_period = true;
             const bool is_as_imported = changes->origin != NULL && version->flow->as_of == changes->origin->imported_at;
             for (size_t at = 0; at < changes->edit_count; at++) {
                 const bool precedes = evd_version_cut(version) < edits[at].change.amendment.stamp;
@@ -291,7 +302,7 @@ static bool is_undecided(const struct changes *changes, unsigned kinds) {
         if ((kinds & 1U << change->amendment.kind.value) == 0) continue;
         if (began_in(changes, change->scope) >= change->amendment.stamp) return true;
     }
-    return false;
+    return seeks_any_work(changes);
 }
 
 /* The index has each author's votes in order, so this reads one vote of each. */
@@ -410,8 +421,8 @@ static struct evd_net_changes net_changes_of(struct changes *changes) {
     return evd_net_changes_of(history, reading->kept);
 }
 
-void evd_protocol_read_amendments(struct evd_protocol_reading *reading) {
-    struct changes changes = {.reading = reading, .planned = UINT64_MAX};
+void evd_protocol_read_amendments(struct evd_protocol_reading *reading, bool asks_binding) {
+    struct changes changes = {.reading = reading, .planned = UINT64_MAX, .asks_binding = asks_binding};
     evd_uuid_map_init(&changes.began, reading->kept, EXPECTED_SCOPES);
     evd_question_names_init(&changes.names, reading->kept);
     read_changes(&changes);
@@ -428,4 +439,5 @@ void evd_protocol_read_amendments(struct evd_protocol_reading *reading) {
     reading->protocol.unlisted_amendments = (int64_t)unlisted;
     reading->protocol.undone_settings = net.undone_count;
     reading->protocol.has_late_methods = net.has_late_choices;
+    reading->protocol.is_question_binding = asks_binding && (changes.has_period || has_any_work(&changes));
 }

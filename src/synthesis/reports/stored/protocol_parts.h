@@ -21,7 +21,7 @@ struct evd_protocol_reading {
 void evd_protocol_count(struct evd_protocol_reading *reading, size_t count);
 
 void evd_protocol_read_searches(struct evd_protocol_reading *reading);
-void evd_protocol_read_amendments(struct evd_protocol_reading *reading);
+void evd_protocol_read_amendments(struct evd_protocol_reading *reading, bool asks_binding);
 
 struct evd_review_scope evd_protocol_entry_scope(const struct evd_protocol_entry *entry);
 

@@ -1,16 +1,12 @@
 import type { Schemas } from '@evidenced/client';
-import { useLatestOverview } from '../../components/overview/use-overview';
 import { elementsOf, questionOf, scopeOf } from '../../rules/protocol-outline';
-import { hasWork } from '../../rules/stage-setup';
 import { Statement } from './statement';
 import { useEdits } from './use-edits';
 import { useMayEdit } from './use-may-edit';
 
 export function Question({ protocol }: { protocol: Schemas['Protocol'] }) {
   const mayEdit = useMayEdit();
-  const { steps = [], review } = useLatestOverview().value ?? {};
-  const isBinding = review?.stages.some(hasWork) && !steps.some(({ asImported }) => asImported);
-  const shared = { protocol, draft: useEdits('question') };
+  const shared = { protocol, draft: useEdits('question'), isBinding: protocol.questionIsBinding };
   const scope = scopeOf(protocol.statements);
   const question = questionOf(protocol.statements);
   const elements = elementsOf(protocol.statements);
@@ -23,7 +19,7 @@ export function Question({ protocol }: { protocol: Schemas['Protocol'] }) {
         </p>
       </Statement>
       <div class="review-question">
-        <Statement {...shared} statement={question} isBinding={isBinding}>
+        <Statement {...shared} statement={question}>
           <p class="lines">{question.text}</p>
         </Statement>
         {!question.text && !mayEdit && <p class="muted">The review question is not stated.</p>}
@@ -31,7 +27,7 @@ export function Question({ protocol }: { protocol: Schemas['Protocol'] }) {
       {(mayEdit || elements.some(({ text }) => text)) && (
         <dl class="statements">
           {elements.map((element) => (
-            <Statement key={element.fields[0]!.name} {...shared} statement={element} isBinding={isBinding} />
+            <Statement key={element.fields[0]!.name} {...shared} statement={element} />
           ))}
         </dl>
       )}

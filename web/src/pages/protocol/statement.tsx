@@ -29,11 +29,12 @@ export function Statement({ statement, protocol, draft, isBinding, children }: P
 
   async function save(values: Values, reason: string) {
     const cleared = Object.fromEntries(KEPT.filter((name) => name in statements).map((name) => [name, '']));
-    await api.post('/protocol', {}, { baseVersion: version, statements: { ...cleared, ...values } });
+    const request = { baseVersion: version, statements: { ...cleared, ...values } };
+    const { stamp } = await api.post('/protocol', {}, request);
     if (!reason) return;
-    // A change that undoes the last one leaves no amendment to explain.
-    const made = (await api.get('/protocol', {})).amendments.filter(({ kind }) => kind === 'question').at(-1);
-    if (made && !made.reason)
+    // A change that undoes another leaves no amendment, and its reason must not explain an earlier one.
+    const made = (await api.get('/protocol', {})).amendments.find((amendment) => amendment.stamp === stamp);
+    if (made)
       await api.post('/protocol/reasons', {}, { amendmentId: made.id, baseVersion: made.reasonVersion, reason });
   }
 

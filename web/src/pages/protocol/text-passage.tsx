@@ -55,6 +55,8 @@ export function TextPassage({ draft: { edits, update }, fields, stored, amends, 
     if (contested) throw new Error(`First choose which “${contested.label}” to keep.`);
     const problem = lengthProblem(shown, values) ?? lengthProblem([REASON], { reason });
     if (problem) throw new Error(problem);
+    if (reason.trim() && shown.every(({ name }) => storedValue(values, name) === storedValue(stored, name)))
+      throw new Error('This is the saved text. The reason for an earlier change goes under Amendments.');
     await onSave(values, reason.trim()).catch(explainStale);
     close();
   }
@@ -91,7 +93,7 @@ export function TextPassage({ draft: { edits, update }, fields, stored, amends, 
           )}
         </div>
       ))}
-      {amends && <p class="warn toned">Screening has begun, so the paper lists this change as an amendment.</p>}
+      {amends && <p class="warn toned">The review has begun, so the paper lists this change as an amendment.</p>}
     </PassageForm>
   );
   return (

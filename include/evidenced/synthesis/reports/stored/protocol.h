@@ -9,7 +9,8 @@ enum evd_protocol_part {
     EVD_PROTOCOL_STATEMENTS = 0, /* always read; alone, it takes two or three store calls and no long read */
     EVD_PROTOCOL_SEARCHES = 1,
     EVD_PROTOCOL_AMENDMENTS = 2,
-    EVD_PROTOCOL_ALL = EVD_PROTOCOL_SEARCHES | EVD_PROTOCOL_AMENDMENTS
+    EVD_PROTOCOL_ALL = EVD_PROTOCOL_SEARCHES | EVD_PROTOCOL_AMENDMENTS,
+    EVD_PROTOCOL_BINDING = 4 /* `is_question_binding`; only with the amendments, and for the present */
 };
 
 /**
