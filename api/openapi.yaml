@@ -35396,6 +35396,12 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: withProtocol
+          in: query
+          description: Add `protocol`, which takes as long as pooling each of its proposals.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -39162,7 +39168,7 @@ components:
           description: The times' names, likewise.
         protocol:
           $ref: "#/components/schemas/ProtocolProposals"
-          description: Absent unless its sorting has exactly two interventions.
+          description: Only with `withProtocol`, and if its sorting has exactly two interventions.
     AnalysisRankTest:
       type: object
       description: Begg's rank correlation test of a funnel plot's asymmetry.
@@ -49879,6 +49885,12 @@ components:
         lacksPhrases:
           type: boolean
           description: The sentence of its current rating needs a phrase that is not stored. It is a gap in the manuscript.
+        briefStatement:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The generated sentence for a place under the row's name and follow-up, which it does not repeat. Only in
+            the present tables.
     GradeState:
       type: string
       description: A rating is outdated while its row has another result than the one that its author saw.
@@ -57167,6 +57179,10 @@ components:
           type: boolean
           description: An analysis left the default model after the work began, before the review had chosen methods or a version.
             That is no amendment.
+        questionIsBinding:
+          type: boolean
+          description: A change to a stated part of the question would now be an amendment, because work has begun or a version is
+            saved. Only with the lists.
     ProtocolProposal:
       type: object
       description: A listed outcome at each study's longest follow-up, with all interventions against their controls.

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { analysedReview, plotRow, pooled } from './analyses.js';
 import { body } from '../http/support/screening.js';
-import { audit, boxOf, click, picture, question, sees, visit } from './browser.js';
+import { audit, boxOf, card, click, picture, question, sees, visit } from './browser.js';
 import { setUpStories, story } from './stories.js';
 import { countActions, listing } from './tables.js';
 import { giveReason } from './reasons.js';
@@ -93,4 +93,27 @@ story('two clicks lead from the Overview to the protocol’s analysis, and a lat
   await page.reload();
   await click(question(page, 'Where does “Ertugliflozin” belong?'), 'SGLT2 inhibitors');
   await pooled(page, '4 studies');
+});
+
+story('the proposal lists every arm that it would group, also one of a study without its outcome', async () => {
+  const template = listing({ Death: { type: 'events' }, Stroke: { type: 'events' }, Falls: { type: 'events' } });
+  const { review, page, add } = await analysedReview({ template });
+  const counted = (listed: string, arm: string) => ({
+    arms: { [arm]: 5, Placebo: 9 },
+    format: 'events',
+    outcome: { listed },
+    rows: [5, 9].map((events) => ({ events, participants: 100 })),
+  });
+  await add({ Abbott: counted('o0', 'Aspirin'), Baker: counted('o0', 'Heparin'), Chen: counted('o1', 'Warfarin') });
+  const interventions = ['Drugs', 'No drug'].map((name, at) => ({ id: `i${at}`, name }));
+  const planned = { name: 'Falls', formId: review.form, outcomes: ['Falls'], times: ['1 year'], measure: 'RR' };
+  await body(
+    review.admin.post(`${review.path}/analyses`, {
+      definition: { ...planned, interventionId: 'i0', comparatorId: 'i1' },
+      sorting: { version: 0, interventions, arms: [] },
+    }),
+  );
+  await page.goto(page.url().replace(/#.*/, `#/projects/${review.project}/analyses/proposals`));
+  await page.reload();
+  await sees(card(page, 'The protocol’s analysis'), 'Warfarin');
 });

@@ -29,7 +29,8 @@ const THREE = [
 ];
 
 const nameOf = (label: string) => label.replace(' n.d.', '');
-const protocolOf = async (made: Meanings) => (await proposed(made.review)).protocol!;
+const protocolOf = async (made: Meanings): Promise<Schemas['ProtocolProposals']> =>
+  (await made.get('analysis-proposals?withProtocol=true')).protocol;
 const rowsOf = ({ rows }: Schemas['ProtocolProposal']) =>
   rows.map(
     (row) =>
@@ -55,16 +56,18 @@ async function confirmed(made: Meanings, at = 0): Promise<Schemas['AnalysisResul
 
 test('three trials with their own arms and times are one proposal, which leaves no problem behind', async () => {
   const made = await Meanings.of(daemon, OUTCOMES, THREE);
-  const { proposals, protocol } = await proposed(made.review);
+  const { proposals, protocol: unasked } = await proposed(made.review);
+  assert.equal(unasked, undefined, 'nothing is pooled for a client that does not ask');
+  const protocol = await protocolOf(made);
   assert.deepEqual(
     proposals.map(({ studyCount }) => studyCount),
     [1, 1, 1],
   );
   assert.deepEqual(
-    protocol!.sorting.interventions.map(({ name }) => name),
+    protocol.sorting.interventions.map(({ name }) => name),
     ['Intervention', 'Control'],
   );
-  assert.deepEqual(protocol!.proposals.map(rowsOf), [
+  assert.deepEqual(protocol.proposals.map(rowsOf), [
     [
       'A: Empagliflozin 10 mg + Empagliflozin 25 mg v Placebo, 3.1 years',
       'B: Dapagliflozin v Matching placebo, 36 weeks',
@@ -87,7 +90,7 @@ test('three trials with their own arms and times are one proposal, which leaves 
   assert.deepEqual((await protocolOf(made)).proposals, []);
 });
 
-test('times of different lengths are no problem, and arms are none once they are grouped apart', async () => {
+test('times of different lengths are no problem, and arms are none while all are grouped apart', async () => {
   const made = await Meanings.of(daemon, OUTCOMES, [
     trial('A', ['Aspirin', 'Placebo'], deaths('3.1 years', 6, 9)),
     trial('B', ['Heparin', 'Placebo'], deaths('36 weeks', 2, 4)),
@@ -98,6 +101,12 @@ test('times of different lengths are no problem, and arms are none once they are
   await made.sortArms(['Aspirin'], ['Placebo'], ['Heparin']);
   assert.deepEqual(await made.findings('splitAnalysis', 'mixedComparison'), []);
   assert.equal(await protocolOf(made), undefined, 'what a person keeps apart is not proposed together');
+  await made.add([trial('C', ['Warfarin', 'Placebo'], deaths('2 years', 3, 5))]);
+  assert.deepEqual(await made.findings('mixedComparison'), [
+    'mixedComparison: Death. Treatments: Aspirin; Heparin; Warfarin.',
+  ]);
+  await made.sortArms(['Aspirin'], ['Placebo'], ['Heparin', 'Warfarin']);
+  assert.deepEqual(await made.findings('mixedComparison'), []);
 });
 
 test('a later study joins if a person has grouped its names, and otherwise waits', async () => {

@@ -66,7 +66,8 @@ EXPORT(values, "ExportValues", "exports/values.json", values,
 #define PLAIN_TEXT     "text/plain; charset=utf-8"
 
 EXPORT(analysis_proposals, "ProposeAnalyses", "analysis-proposals", analysis_proposals,
-       .query = EVD_QUERY(&evd_parameter_as_of, UNCACHED), .answer = &evd_type_analysis_proposals);
+       .query = EVD_QUERY(&evd_parameter_as_of, UNCACHED, &evd_parameter_with_protocol),
+       .answer = &evd_type_analysis_proposals);
 EXPORT(not_pooled, "ListResultsNotPooled", "results-not-pooled", not_pooled,
        .query = EVD_QUERY(&evd_parameter_as_of, UNCACHED), .answer = &evd_type_results_not_pooled);
 EXPORT(not_pooled_csv, "ExportNotPooledCsv", "exports/not-pooled.csv", not_pooled_table, CSV(&evd_parameter_as_of));

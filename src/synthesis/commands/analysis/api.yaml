@@ -95,6 +95,7 @@ operations:
       Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing. Outside `protocol`, it joins
       only arms whose names differ in their dose. A time such as "Visit 1" may be a baseline, so until it is sorted it is proposed only
       if there is no other. Counts are proposed as an odds ratio if a case-control study gives some of them.
+    query: {withProtocol: "Add `protocol`, which takes as long as pooling each of its proposals."}
     response: {proposals: [{definition: *definition, studyCount: 4, times: [{name: 6 weeks, studyCount: 4}], units: [{name: mm, studyCount: 4}]}], sorting: *sorting, arms: [], forms: [], outcomeSorting: *outcomeSorting, outcomes: [], times: []}
   ListResultsNotPooled:
     tag: Analyses
@@ -729,4 +730,4 @@ types:
       outcomeSorting: The stored sorting of outcomes and times.
       outcomes: The outcomes' names, the most frequent first.
       times: The times' names, likewise.
-      protocol: Absent unless its sorting has exactly two interventions.
+      protocol: Only with `withProtocol`, and if its sorting has exactly two interventions.

@@ -38,11 +38,21 @@ static struct evd_arm_identity identity_of(const struct evd_result_study *study,
     return (struct evd_arm_identity){0};
 }
 
+static const struct evd_arm_assignment *assignment_of(const struct evd_analysed *analysed,
+                                                      const struct evd_result_study *study, struct evd_text arm,
+                                                      struct evd_arena *scratch) {
+    if (arm.size_bytes == 0) return NULL;
+    const struct evd_arm_identity identity = identity_of(study, arm, scratch);
+    return evd_arm_assignment_of(&analysed->arms, study->labelled->id, evd_term_of(arm, scratch), &identity);
+}
+
+bool evd_analysed_is_sorted(const struct evd_analysed *analysed, const struct evd_result_study *study,
+                            struct evd_text arm, struct evd_arena *scratch) {
+    return assignment_of(analysed, study, arm, scratch) != NULL;
+}
+
 struct evd_text evd_analysed_intervention(const struct evd_analysed *analysed, const struct evd_result_study *study,
                                           struct evd_text arm, struct evd_arena *scratch) {
-    if (arm.size_bytes == 0) return EVD_TEXT("");
-    const struct evd_arm_identity identity = identity_of(study, arm, scratch);
-    const struct evd_arm_assignment *sorted =
-        evd_arm_assignment_of(&analysed->arms, study->labelled->id, evd_term_of(arm, scratch), &identity);
+    const struct evd_arm_assignment *sorted = assignment_of(analysed, study, arm, scratch);
     return sorted == NULL ? EVD_TEXT("") : sorted->intervention;
 }

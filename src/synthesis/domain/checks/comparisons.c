@@ -29,6 +29,7 @@ struct evd_compared_outcome {
     evd_uuid key;
     struct evd_text name;
     struct names lists[LISTS];
+    bool has_unsorted_arm;
     struct evd_compared_outcome *next;
 };
 
@@ -87,8 +88,10 @@ static void add_direction(const struct addition *to, const struct evd_compared_e
         add_name(to, CONTRADICTED, effect->scale, scale);
 }
 
-struct evd_compared_effect evd_compared_effect_of(const struct evd_elements *elements, const struct evd_effect *effect,
+struct evd_compared_effect evd_compared_effect_of(const struct evd_analysed *analysed,
+                                                  const struct evd_result_study *study, const struct evd_effect *effect,
                                                   struct evd_arena *arena, struct evd_arena *scratch) {
+    const struct evd_elements *elements = &study->elements;
     const struct evd_result *result = effect->treatment;
     const struct evd_text scale = evd_result_reported(result, EVD_MEASURE_SCALE),
                           direction = evd_result_reported(result, EVD_MEASURE_DIRECTION);
@@ -111,6 +114,8 @@ struct evd_compared_effect evd_compared_effect_of(const struct evd_elements *ele
     compared.treatment_key =
         evd_subject_key(elements, &(struct evd_result_subject){.arm = result->subject.arm}, scratch);
     compared.comparator_key = evd_subject_key(elements, &(struct evd_result_subject){.arm = other}, scratch);
+    compared.has_unsorted_arm = !evd_analysed_is_sorted(analysed, study, result->subject.arm, scratch) ||
+                                (other.size_bytes > 0 && !evd_analysed_is_sorted(analysed, study, other, scratch));
     return compared;
 }
 
@@ -121,6 +126,7 @@ void evd_comparison_checks_add(struct evd_comparison_checks *comparisons, struct
                                 .outcome = outcome_of(comparisons, checks, effect->outcome),
                                 .study = study};
     add_direction(&to, effect);
+    to.outcome->has_unsorted_arm |= effect->has_unsorted_arm && effect->treatment.size_bytes > 0;
     add_name(&to, TREATMENTS, effect->treatment, effect->treatment_key);
     add_name(&to, COMPARATORS, effect->comparator, effect->comparator_key);
 }
@@ -165,8 +171,7 @@ void evd_comparison_checks_finish(const struct evd_comparison_checks *comparison
                                               .form = form->id,
                                               .subjects =
                                                   evd_label_key(&form->dataset, outcome->name, checks->scratch)};
-        /* Once a person has sorted the arms, those that are apart are so on purpose. */
-        if (analysed->arms.plan->sorting->arms.count == 0) report(checks, observed, outcome, arms);
+        if (outcome->has_unsorted_arm) report(checks, observed, outcome, arms);
         observed.kind = EVD_CHECKLIST_UNCLEAR_DIRECTION;
         report(checks, observed, outcome, directions);
     }

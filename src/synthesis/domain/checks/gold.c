@@ -263,10 +263,11 @@ void evd_check_unknown_file(const struct evd_form_checks *results, struct evd_qu
                                                                               .detail = detail});
 }
 
-static struct checked_effect checked_effect_of(const struct evd_elements *elements, const struct evd_effect *effect,
+static struct checked_effect checked_effect_of(const struct evd_analysed *analysed,
+                                               const struct evd_result_study *study, const struct evd_effect *effect,
                                                struct evd_arena *arena, struct evd_arena *scratch) {
     const struct evd_result *result = effect->treatment;
-    return (struct checked_effect){.compared = evd_compared_effect_of(elements, effect, arena, scratch),
+    return (struct checked_effect){.compared = evd_compared_effect_of(analysed, study, effect, arena, scratch),
                                    .time = evd_text_copy(arena, result->subject.time),
                                    .subgroup = evd_text_copy(arena, result->subject.subgroup),
                                    .unit = evd_text_copy(arena, evd_result_effect_unit(result)),
@@ -347,7 +348,7 @@ const struct evd_checked_study *evd_checked_study_of(const struct evd_form_check
                                    .is_grouped = !came_with_analyses(study),
                                    .registrations = evd_answered_registrations(&study->elements, arena)};
     for (size_t i = 0; i < checked->effect_count; i++) {
-        checked->effects[i] = checked_effect_of(&study->elements, &study->effects.effects[i], arena, own.scratch);
+        checked->effects[i] = checked_effect_of(&alone.analysed, study, &study->effects.effects[i], arena, own.scratch);
         struct evd_compared_effect *compared = &checked->effects[i].compared;
         if (came_with_analyses(study)) compared->treatment = compared->comparator = EVD_TEXT("");
     }

@@ -115,6 +115,8 @@ static void read_file(struct evd_call *call, evd_meta_writer *write, page_maker 
                 : evd_meta_written(write, &report, arena);
 }
 
+const struct evd_parameter evd_parameter_with_protocol = {.name = "withProtocol", .kind = EVD_PARAMETER_FLAG};
+
 static void proposals_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct file *file = EVD_CALL_STATE(call, file);
     struct evd_arena *arena = evd_call_arena(call);
@@ -122,7 +124,8 @@ static void proposals_read(struct evd_call *call, const struct evd_export_stream
     (void)stream;
     if (analyses == NULL) return;
     struct evd_analysis_proposals view = evd_analyses_propose(analyses->plan, &analyses->data, arena);
-    view.protocol = evd_protocol_analyses_propose(analyses->plan, &analyses->data, evd_call_level(call), arena);
+    if (evd_call_argument(call, &evd_parameter_with_protocol).number != 0)
+        view.protocol = evd_protocol_analyses_propose(analyses->plan, &analyses->data, evd_call_level(call), arena);
     for (size_t i = 0; i < view.proposals.count; i++)
         evd_analysis_definition_keep_usable(view.proposals.items[i].definition, evd_call_level(call));
     for (size_t i = 0; evd_call_level(call) < EVD_LEVEL_METHODS && i < view.forms.count; i++) {

@@ -24,6 +24,10 @@ struct evd_analysed evd_analysed_of(struct evd_checks *checks, const struct evd_
 const struct evd_outcome_analysis *evd_analysed_find(const struct evd_analysed *analysed, struct evd_text outcome,
                                                      struct evd_arena *scratch);
 
+/** Has a person put the arm in an intervention, or in none on purpose? */
+bool evd_analysed_is_sorted(const struct evd_analysed *analysed, const struct evd_result_study *study,
+                            struct evd_text arm, struct evd_arena *scratch);
+
 /** The id of the arm's intervention. Empty if it is in none, or is not sorted. */
 struct evd_text evd_analysed_intervention(const struct evd_analysed *analysed, const struct evd_result_study *study,
                                           struct evd_text arm, struct evd_arena *scratch);

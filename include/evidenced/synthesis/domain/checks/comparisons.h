@@ -16,17 +16,22 @@ struct evd_compared_effect {
     struct evd_text outcome, scale, treatment, comparator; /* an arm is empty if it is not compared */
     evd_uuid treatment_key, comparator_key;
     bool has_scale, has_direction, is_lower_better;
+    bool has_unsorted_arm;
 };
 
 /** Wholly in the arena. */
-struct evd_compared_effect evd_compared_effect_of(const struct evd_elements *elements, const struct evd_effect *effect,
+struct evd_compared_effect evd_compared_effect_of(const struct evd_analysed *analysed,
+                                                  const struct evd_result_study *study, const struct evd_effect *effect,
                                                   struct evd_arena *arena, struct evd_arena *scratch);
 
 /** Copies the names that are new. */
 void evd_comparison_checks_add(struct evd_comparison_checks *comparisons, struct evd_checks *checks, evd_uuid study,
                                const struct evd_compared_effect *effect);
 
-/** An outcome that has a stored analysis gets no finding: a person has said what to pool. */
+/**
+ * An outcome that has a stored analysis gets no finding: a person has said what to pool. Nor do its arms once all of
+ * them are sorted, because those that are apart are then so on purpose.
+ */
 void evd_comparison_checks_finish(const struct evd_comparison_checks *comparisons, struct evd_checks *checks,
                                   const struct evd_result_form *form, const struct evd_analysed *analysed);
 

@@ -2,7 +2,6 @@ import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../../api/context';
 import { explainStale } from '../../../api/failure';
-import { useGet } from '../../../api/query';
 import { useAction, useNavigate } from '../../../ui/hooks';
 import { Card, Empty, ErrorNote } from '../../../ui/layout';
 import type { Definition } from '../definition';
@@ -15,18 +14,17 @@ import { ProtocolCard } from './protocol-card';
 import { ProtocolRow } from './protocol-row';
 
 export type Statements = Parameters<typeof withProtocolNames>[1];
-type Props = { survey: Schemas['AnalysisProposals']; statements: Statements };
+type Props = { survey: Schemas['AnalysisProposals']; stored: Sorting; statements: Statements };
 
 /** The protocol's analysis, then what else the studies allow. */
-export function ProposalLists({ survey, statements }: Props) {
+export function ProposalLists({ survey, stored, statements }: Props) {
   const { api, link } = useProject();
   const navigate = useNavigate();
   const action = useAction();
-  const stored = useGet('/analyses', {}).value?.sorting;
   const [typed, setTyped] = useState<Sorting['interventions']>();
   const { sorting, arms, protocol } = survey;
   const { first, firstFolded, others, othersFolded } = offersOf(survey);
-  const areSidesNew = stored?.interventions.length === 0;
+  const areSidesNew = stored.interventions.length === 0;
   const named = protocol && (areSidesNew ? withProtocolNames(protocol.sorting, statements) : protocol.sorting);
   const sides = named && areSidesNew && typed ? { ...named, interventions: typed } : named;
   const foldedCount = firstFolded.length + othersFolded.length;
@@ -62,7 +60,11 @@ export function ProposalLists({ survey, statements }: Props) {
     <>
       <ErrorNote error={action.error} />
       {first[0] && (
-        <ProtocolCard sorting={sides!} onRename={areSidesNew ? (next) => setTyped(next.interventions) : undefined}>
+        <ProtocolCard
+          sorting={sides!}
+          groupsArms={stored.arms.length === 0}
+          onRename={areSidesNew ? (next) => setTyped(next.interventions) : undefined}
+        >
           {first.map(protocolRow)}
         </ProtocolCard>
       )}

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useProject } from '../../../api/context';
 import { Field } from '../../../ui/controls';
 import { Card } from '../../../ui/layout';
+import { SideArms } from '../sorting/side-arms';
 import { armsOf, type Sorting } from '../sorting/sorting';
 import { armText } from '../wording';
 
@@ -9,13 +10,15 @@ const SIDES = ['Name of the interventions', 'Name of the controls'];
 
 type Props = {
   sorting: Sorting;
+  /** A click also groups the arms of the studies that lack its outcome, so the card lists them all. */
+  groupsArms: boolean;
   /** Given while the two groups are new, and so can be named here. */
   onRename?: (sorting: Sorting) => void;
   /** The proposals, as list items. */
   children: ComponentChildren;
 };
 
-export function ProtocolCard({ sorting, onRename, children }: Props) {
+export function ProtocolCard({ sorting, groupsArms, onRename, children }: Props) {
   const { link } = useProject();
   const renamed = (id: string, name: string) => ({
     ...sorting,
@@ -36,6 +39,7 @@ export function ProtocolCard({ sorting, onRename, children }: Props) {
           ))}
         </div>
       )}
+      {groupsArms && !onRename && <SideArms sorting={sorting} />}
       <ul class="list">{children}</ul>
     </Card>
   );
