@@ -13,6 +13,12 @@ void evd_uuid_map_init(struct evd_uuid_map *map, struct evd_arena *arena, size_t
     map->buckets = EVD_NEW_ARRAY(arena, struct evd_uuid_map_node *, map->bucket_count);
 }
 
+struct evd_uuid_map evd_uuid_map_of(struct evd_arena *arena, size_t expected_count) {
+    struct evd_uuid_map map;
+    evd_uuid_map_init(&map, arena, expected_count);
+    return map;
+}
+
 static struct evd_uuid_map_node **find(const struct evd_uuid_map *map, evd_uuid key) {
     uint32_t hash;
     memcpy(&hash, key.bytes + sizeof key.bytes - sizeof hash, sizeof hash);
@@ -32,6 +38,14 @@ void evd_uuid_map_put(struct evd_uuid_map *map, evd_uuid key, void *value) {
     if (*link == NULL) *link = EVD_NEW(map->arena, struct evd_uuid_map_node);
     (*link)->key = key;
     (*link)->value = value;
+}
+
+void *evd_uuid_map_ensure(struct evd_uuid_map *map, evd_uuid key, size_t value_bytes) {
+    void *value = evd_uuid_map_get(map, key);
+    if (value != NULL) return value;
+    value = evd_arena_alloc(map->arena, value_bytes);
+    evd_uuid_map_put(map, key, value);
+    return value;
 }
 
 bool evd_uuid_map_add(struct evd_uuid_map *set, evd_uuid key) {

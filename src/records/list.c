@@ -23,6 +23,12 @@ void *evd_list_grow(struct evd_arena *arena, void *items, size_t count, size_t i
     return grown;
 }
 
+void *evd_list_copy(struct evd_arena *arena, const void *items, size_t count, size_t room, size_t item_bytes) {
+    void *copy = evd_arena_alloc_array(arena, count + room, item_bytes);
+    if (count > 0) memcpy(copy, items, count * item_bytes);
+    return copy;
+}
+
 const void *evd_list_find_id(const void *items, size_t count, size_t item_bytes, size_t offset, evd_uuid key) {
     for (size_t i = 0; i < count; i++) {
         const uint8_t *item = (const uint8_t *)items + i * item_bytes;
@@ -61,6 +67,12 @@ void evd_uuids_sort(struct evd_uuids ids) {
 
 bool evd_texts_contain(struct evd_texts texts, struct evd_text text) {
     return evd_list_find_text(texts.items, texts.count, sizeof text, 0, text) != NULL;
+}
+
+bool evd_texts_equal(struct evd_texts a, struct evd_texts b) {
+    for (size_t i = 0; i < a.count && i < b.count; i++)
+        if (!evd_text_equal(a.items[i], b.items[i])) return false;
+    return a.count == b.count;
 }
 
 static int by_bytes(const void *a, const void *b) {

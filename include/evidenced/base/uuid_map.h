@@ -14,11 +14,19 @@ struct evd_uuid_map {
 /** An empty map. It holds any number of entries, and slows down well beyond `expected_count`. */
 void evd_uuid_map_init(struct evd_uuid_map *map, struct evd_arena *arena, size_t expected_count);
 
+/** The same as a value. */
+struct evd_uuid_map evd_uuid_map_of(struct evd_arena *arena, size_t expected_count);
+
 /** The value of `key`, or NULL. */
 void *evd_uuid_map_get(const struct evd_uuid_map *map, evd_uuid key);
 
 /** Add or replace an entry. Borrows `value`. */
 void evd_uuid_map_put(struct evd_uuid_map *map, evd_uuid key, void *value);
+
+/** The value of `key`. If there is none, it adds a zeroed one, in the map's arena. */
+#define EVD_UUID_MAP_ENSURE(map, key, type) ((type *)evd_uuid_map_ensure((map), (key), sizeof(type)))
+
+void *evd_uuid_map_ensure(struct evd_uuid_map *map, evd_uuid key, size_t value_bytes);
 
 /** For a map that is only a set of keys. Returns whether the key is new. */
 bool evd_uuid_map_add(struct evd_uuid_map *set, evd_uuid key);

@@ -22,12 +22,19 @@ void *evd_list_put(struct evd_arena *arena, const void *items, size_t *count, si
 
 void *evd_list_grow(struct evd_arena *arena, void *items, size_t count, size_t item_bytes);
 
+/** A copy of the array, followed by `room` zeroed elements. Never NULL. */
+#define EVD_ARRAY_COPY(arena, items, count, room)                                                                      \
+    evd_list_copy((arena), (items), (count), (room), sizeof(__typeof__(*(items))))
+
+void *evd_list_copy(struct evd_arena *arena, const void *items, size_t count, size_t room, size_t item_bytes);
+
 /** The first element whose `member`, an id or a text, equals `key`. NULL if there is none. Borrows. */
-#define EVD_LIST_FIND(list, member, key)                                                                               \
-    ((const __typeof__(*(list).items) *)_Generic((list).items->member, evd_uuid                                        \
-                                                 : evd_list_find_id, struct evd_text                                   \
-                                                 : evd_list_find_text)(                                                \
-        (list).items, (list).count, sizeof *(list).items, offsetof(__typeof__(*(list).items), member), (key)))
+#define EVD_LIST_FIND(list, member, key) EVD_ARRAY_FIND((list).items, (list).count, member, key)
+#define EVD_ARRAY_FIND(items, count, member, key)                                                                      \
+    ((const __typeof__(*(items)) *)_Generic((items)->member, evd_uuid                                                  \
+                                            : evd_list_find_id, struct evd_text                                        \
+                                            : evd_list_find_text)((items), (count), sizeof *(items),                   \
+                                                                  offsetof(__typeof__(*(items)), member), (key)))
 
 const void *evd_list_find_id(const void *items, size_t count, size_t item_bytes, size_t offset, evd_uuid key);
 const void *evd_list_find_text(const void *items, size_t count, size_t item_bytes, size_t offset, struct evd_text key);
@@ -41,6 +48,9 @@ bool evd_uuids_match(struct evd_uuids distinct, struct evd_uuids other);
 void evd_uuids_sort(struct evd_uuids ids);
 
 bool evd_texts_contain(struct evd_texts texts, struct evd_text text);
+
+/** Are they the same texts, in the same order? */
+bool evd_texts_equal(struct evd_texts a, struct evd_texts b);
 
 /** Sort in place, in byte order. */
 void evd_texts_sort(struct evd_texts texts);
