@@ -1,6 +1,7 @@
 /* A choice has the key of its result. One that was made without a key has only the label of that time. */
 #include "synthesis/domain/analysis/candidate.h"
 
+#include "evidenced/records/list.h"
 #include "synthesis/domain/selection/placement.h"
 
 static size_t name_count(const struct evd_study_arm *arm) {
@@ -55,12 +56,6 @@ static bool had_label(const struct evd_candidate *candidate, struct evd_text lab
     return has_label;
 }
 
-static const struct evd_study_result *result_with(const struct evd_study_data *study, evd_uuid key) {
-    for (size_t i = 0; !evd_uuid_is_nil(key) && i < study->result_count; i++)
-        if (evd_uuid_equal(study->results[i].key, key)) return &study->results[i];
-    return NULL;
-}
-
 static bool holds(const struct evd_candidate *candidate, const struct evd_study_result *result) {
     for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next)
         if (each->result == result) return true;
@@ -90,7 +85,9 @@ bool evd_candidate_was_chosen_undescribed(const struct evd_candidate *candidate,
 bool evd_candidate_is_choice(const struct evd_candidate *candidate, const struct evd_analysis_choice *choice, size_t at,
                              struct evd_arena *scratch) {
     const struct evd_named_id id = at < choice->ids.count ? choice->ids.items[at] : (struct evd_named_id){0};
-    const struct evd_study_result *result = result_with(candidate->of_study, id.id);
+    const struct evd_study_data *study = candidate->of_study;
+    const struct evd_study_result *result =
+        evd_uuid_is_nil(id.id) ? NULL : EVD_ARRAY_FIND(study->results, study->result_count, key, id.id);
     if (result != NULL && holds(candidate, result)) return true;
     return (result == NULL || is_of_other_arm(candidate, result)) &&
            (is_labelled_as(candidate, choice, at, candidate->description, scratch) ||

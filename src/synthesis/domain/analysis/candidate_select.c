@@ -1,4 +1,5 @@
 #include "evidenced/domain/overview/checklist.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/results/vocabulary.h"
@@ -116,9 +117,7 @@ static struct evd_obstacle nearest_obstacle(struct evd_candidates candidates) {
 
 const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analysis_definition *definition,
                                                          evd_uuid study) {
-    for (size_t i = 0; i < definition->choices.count; i++)
-        if (evd_uuid_equal(definition->choices.items[i].study, study)) return &definition->choices.items[i];
-    return NULL;
+    return EVD_LIST_FIND(definition->choices, study, study);
 }
 
 /*
@@ -177,21 +176,10 @@ static void select_everybody(struct evd_candidate *candidate, struct evd_candida
 /* Those that another subgroup has not listed already. */
 static void add_options(struct evd_analysis_study *study, struct evd_candidates options, struct evd_arena *arena) {
     const struct evd_texts earlier = study->options;
-    if (options.count == 0) return;
-    const struct evd_uuids earlier_keys = study->option_keys;
-    study->options.items = EVD_NEW_ARRAY(arena, struct evd_text, earlier.count + options.count);
-    study->option_keys.items = EVD_NEW_ARRAY(arena, evd_uuid, earlier.count + options.count);
-    for (size_t i = 0; i < earlier.count; i++) {
-        study->options.items[i] = earlier.items[i];
-        study->option_keys.items[i] = earlier_keys.items[i];
-    }
     for (size_t i = 0; i < options.count && study->options.count < EVD_LIMIT_ANALYSIS_ROWS; i++) {
-        bool is_new = true;
-        for (size_t at = 0; is_new && at < earlier.count; at++)
-            is_new = !evd_text_equal(earlier.items[at], options.items[i]->label);
-        if (!is_new) continue;
-        study->options.items[study->options.count++] = options.items[i]->label;
-        study->option_keys.items[study->option_keys.count++] = options.items[i]->first->key;
+        if (evd_texts_contain(earlier, options.items[i]->label)) continue;
+        *EVD_LIST_APPEND(arena, study->options) = options.items[i]->label;
+        *EVD_LIST_APPEND(arena, study->option_keys) = options.items[i]->first->key;
     }
 }
 

@@ -26,17 +26,12 @@ static struct evd_text numbers_of(const struct evd_result *result, struct evd_ar
 }
 
 /* An arm's second value for one outcome and time starts another group, so that a group counts nobody twice. */
-static evd_uuid group_of(const struct evd_found_result *found, struct evd_uuid_map *repeats,
-                         struct evd_arena *scratch) {
+static evd_uuid group_of(const struct evd_found_result *found, struct evd_uuid_map *repeats) {
     const size_t kind[] = {found->result.type, found->arm == NULL ? found->order : SIZE_MAX};
     const struct evd_text parts[] = {{(const char *)kind, sizeof kind}, found->key, found->result.point_time};
     const evd_uuid subject = evd_uuid_derive("finalResult", parts, EVD_COUNT_OF(parts)),
                    of_arm = evd_made_id("finalResultOfArm", subject, evd_uuid_nil(), (uintptr_t)found->arm);
-    size_t *count = evd_uuid_map_get(repeats, of_arm);
-    if (count == NULL) {
-        count = EVD_NEW(scratch, size_t);
-        evd_uuid_map_put(repeats, of_arm, count);
-    }
+    size_t *count = EVD_UUID_MAP_ENSURE(repeats, of_arm, size_t);
     return evd_made_id("finalResultGroup", subject, evd_uuid_nil(), (*count)++);
 }
 
@@ -81,7 +76,7 @@ const struct evd_final_study *evd_final_study_of(const struct evd_result_form *f
         if (found[i].result.value.size_bytes == 0) continue;
         copy->results[i] = copy_result(arena, &found[i].result, scratch);
         copy->results[i].is_of_control = found[i].arm != NULL && evd_element_is_control(found[i].arm);
-        copy->results[i].group = group_of(&found[i], &repeats, scratch);
+        copy->results[i].group = group_of(&found[i], &repeats);
     }
     return copy;
 }

@@ -354,10 +354,8 @@ static void copy_results(const struct copying *copying) {
             result->value.size_bytes > 0 && !evd_term_is_empty(outcome) &&
             evd_glossary_find(glossary, outcome.key) == NULL &&
             evd_uuid_map_get(&copying->form->offered_outcomes, evd_term_of(outcome.name, copying->scratch).key) == NULL;
-        if (is_typed && evd_uuid_map_get(&seen, outcome.key) == NULL) {
-            evd_uuid_map_put(&seen, outcome.key, typed);
+        if (is_typed && evd_uuid_map_add(&seen, outcome.key))
             typed[study->typed_outcome_count++] = copy_term(copying, outcome);
-        }
         if (outcomes->arena == NULL || evd_uuid_map_get(outcomes, outcome.key) != NULL ||
             (!study->is_imported &&
              evd_uuid_map_get(outcomes, evd_namesake_key(glossary, outcome, copying->scratch)) != NULL))

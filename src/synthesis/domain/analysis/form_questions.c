@@ -1,5 +1,6 @@
 #include "synthesis/domain/analysis/form_questions.h"
 
+#include "evidenced/records/list.h"
 #include "synthesis/domain/results/descriptions.h"
 
 static void add_choices(struct evd_moderator_question *moderator, const struct evd_question *question,
@@ -60,10 +61,7 @@ static void add_offered_outcomes(struct evd_form_data *form, const struct evd_qu
 static void add_events(struct evd_form_data *form, const struct evd_dataset_question *question,
                        struct evd_arena *arena) {
     if (question->measure != EVD_MEASURE_LISTED_OUTCOME) return;
-    struct evd_listed_event *events =
-        EVD_NEW_ARRAY(arena, struct evd_listed_event, form->event_count + question->option_count);
-    for (size_t i = 0; i < form->event_count; i++)
-        events[i] = form->events[i];
+    struct evd_listed_event *events = EVD_ARRAY_COPY(arena, form->events, form->event_count, question->option_count);
     form->events = events;
     for (size_t i = 0; i < question->option_count; i++) {
         const struct evd_dataset_option *option = &question->options[i];

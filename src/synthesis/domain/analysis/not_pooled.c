@@ -222,10 +222,9 @@ static bool has_pooled_twin(const struct evd_final_study *study, const struct ev
 static struct copy *copy_of(struct listing *listing, const struct evd_final_study *study,
                             const struct evd_final_result *result) {
     const evd_uuid key = evd_outcome_term(result->outcome_id, result->outcome, listing->arena).key;
-    if (evd_uuid_map_get(&listing->copies, key) == NULL)
-        evd_uuid_map_put(&listing->copies, key,
-                         evd_arena_copy(listing->arena, &(struct copy){.first_study = study}, sizeof(struct copy)));
-    return evd_uuid_map_get(&listing->copies, key);
+    struct copy *copy = EVD_UUID_MAP_ENSURE(&listing->copies, key, struct copy);
+    if (copy->first_study == NULL) copy->first_study = study;
+    return copy;
 }
 
 static void find_copies(struct listing *listing, const struct evd_final_study *study) {

@@ -20,32 +20,21 @@ static bool is_unknown(const struct evd_arm_sorting *sorting, struct evd_text id
     return id.size_bytes > 0 && evd_intervention_find(sorting, id) == NULL;
 }
 
-static struct evd_uuid_map set_new(size_t count, struct evd_arena *arena) {
-    struct evd_uuid_map set;
-    evd_uuid_map_init(&set, arena, count + 1);
-    return set;
-}
-
-/* Adds the key to the set. */
-static bool is_repeated(struct evd_uuid_map *set, evd_uuid key) {
-    return !evd_uuid_map_add(set, key);
-}
-
 void evd_arm_sorting_check(const struct evd_analysis_plan *plan, struct evd_errors *errors) {
     const struct evd_arm_sorting *sorting = plan->sorting;
     struct evd_arena *arena = errors->arena;
-    struct evd_uuid_map names = set_new(sorting->interventions.count, arena),
-                        arms = set_new(sorting->arms.count, arena);
+    struct evd_uuid_map names = evd_uuid_map_of(arena, sorting->interventions.count),
+                        arms = evd_uuid_map_of(arena, sorting->arms.count);
     for (size_t i = 0; i < sorting->interventions.count; i++) {
         const struct evd_intervention *each = &sorting->interventions.items[i];
         if (evd_text_is_blank(each->id) || evd_intervention_find(sorting, each->id) != each)
             note_item(errors, "/sorting/interventions", i, "Each intervention needs an id of its own.");
-        if (evd_text_is_blank(each->name) || is_repeated(&names, evd_term_of(each->name, arena).key))
+        if (evd_text_is_blank(each->name) || !evd_uuid_map_add(&names, evd_term_of(each->name, arena).key))
             note_item(errors, "/sorting/interventions", i, "Each intervention needs a name of its own.");
     }
     for (size_t i = 0; i < sorting->arms.count; i++) {
         const struct evd_arm_assignment *each = &sorting->arms.items[i];
-        if (is_repeated(&arms, evd_arm_assignment_key(each, arena)))
+        if (!evd_uuid_map_add(&arms, evd_arm_assignment_key(each, arena)))
             note_item(errors, "/sorting/arms", i, "This arm is sorted twice.");
         if (is_unknown(sorting, each->intervention))
             note_item(errors, "/sorting/arms", i, "The review has no such intervention.");
@@ -63,13 +52,13 @@ void evd_arm_sorting_check(const struct evd_analysis_plan *plan, struct evd_erro
 static void check_names(const struct evd_name_assignment *items, size_t count, const char *list,
                         struct evd_term (*term_of)(struct evd_text, struct evd_arena *), struct evd_errors *errors) {
     struct evd_arena *arena = errors->arena;
-    struct evd_uuid_map names = set_new(count, arena), moved = set_new(count, arena);
+    struct evd_uuid_map names = evd_uuid_map_of(arena, count), moved = evd_uuid_map_of(arena, count);
     for (size_t i = 0; i < count; i++) {
         const struct evd_term name = term_of(items[i].name, arena);
-        if (is_repeated(&names, evd_assignment_key(items[i].study, name)))
+        if (!evd_uuid_map_add(&names, evd_assignment_key(items[i].study, name)))
             note_item(errors, list, i, "This name is sorted twice.");
         if (evd_uuid_is_nil(items[i].study) && !evd_terms_equal(name, term_of(items[i].sorted_as, arena)))
-            evd_uuid_map_put(&moved, name.key, moved.buckets);
+            evd_uuid_map_add(&moved, name.key);
     }
     for (size_t i = 0; i < count; i++)
         if (!evd_text_is_blank(items[i].sorted_as) &&
@@ -123,15 +112,17 @@ static const char *fault_of_subgroup_range(const struct evd_analysis_definition 
 }
 
 static void check_subgroups(const struct evd_analysis_definition *definition, struct evd_errors *errors) {
-    struct evd_uuid_map names = set_new(definition->subgroups.count, errors->arena);
+    struct evd_uuid_map names = evd_uuid_map_of(errors->arena, definition->subgroups.count);
     for (size_t i = 0; i < definition->subgroups.count; i++) {
         const struct evd_listed_subgroup *each = &definition->subgroups.items[i];
         const evd_uuid own = evd_term_of(each->name, errors->arena).key;
         const char *fault = window_fault(each->window);
-        if (evd_text_is_blank(each->name) || is_repeated(&names, own)) fault = "Each subgroup needs a name of its own.";
+        if (evd_text_is_blank(each->name) || !evd_uuid_map_add(&names, own))
+            fault = "Each subgroup needs a name of its own.";
         for (size_t at = 0; at < each->includes.count; at++) {
             const evd_uuid key = evd_term_of(each->includes.items[at], errors->arena).key;
-            if (!evd_uuid_equal(key, own) && is_repeated(&names, key)) fault = "A name can be in one subgroup only.";
+            if (!evd_uuid_equal(key, own) && !evd_uuid_map_add(&names, key))
+                fault = "A name can be in one subgroup only.";
         }
         if (each->window != NULL && definition->subgroups_within.value != EVD_WITHIN_TIME)
             fault = "Only a subgroup by time can have a window.";
@@ -141,13 +132,13 @@ static void check_subgroups(const struct evd_analysis_definition *definition, st
 }
 
 static void check_lists(const struct evd_analysis_definition *definition, struct evd_errors *errors) {
-    struct evd_uuid_map units = set_new(definition->scales.count, errors->arena),
-                        chosen = set_new(definition->choices.count, errors->arena),
-                        changed = set_new(definition->changes.count, errors->arena),
-                        asked = set_new(definition->moderators.count, errors->arena);
+    struct evd_uuid_map units = evd_uuid_map_of(errors->arena, definition->scales.count),
+                        chosen = evd_uuid_map_of(errors->arena, definition->choices.count),
+                        changed = evd_uuid_map_of(errors->arena, definition->changes.count),
+                        asked = evd_uuid_map_of(errors->arena, definition->moderators.count);
     for (size_t i = 0; i < definition->scales.count; i++) {
         const struct evd_analysis_scale *scale = &definition->scales.items[i];
-        if (is_repeated(&units, evd_term_of(scale->unit, errors->arena).key))
+        if (!evd_uuid_map_add(&units, evd_term_of(scale->unit, errors->arena).key))
             note_item(errors, "/definition/scales", i, "This unit is listed twice.");
         if (scale->factor.size_bytes > 0 &&
             (!evd_decimal_is_valid(scale->factor) || evd_decimal_compare(scale->factor, EVD_TEXT("0")) <= 0))
@@ -157,13 +148,13 @@ static void check_lists(const struct evd_analysis_definition *definition, struct
         if (evd_text_is_blank(definition->exclusions.items[i].reason))
             note_item(errors, "/definition/exclusions", i, "Say why this study is left out.");
     for (size_t i = 0; i < definition->choices.count; i++)
-        if (is_repeated(&chosen, definition->choices.items[i].study))
+        if (!evd_uuid_map_add(&chosen, definition->choices.items[i].study))
             note_item(errors, "/definition/choices", i, "This study is listed twice.");
     for (size_t i = 0; i < definition->changes.count; i++)
-        if (is_repeated(&changed, definition->changes.items[i].study))
+        if (!evd_uuid_map_add(&changed, definition->changes.items[i].study))
             note_item(errors, "/definition/changes", i, "This study is listed twice.");
     for (size_t i = 0; i < definition->moderators.count; i++)
-        if (is_repeated(&asked, evd_uuid_derive("moderator", &definition->moderators.items[i], 1)))
+        if (!evd_uuid_map_add(&asked, evd_uuid_derive("moderator", &definition->moderators.items[i], 1)))
             note_item(errors, "/definition/moderators", i, "This question is listed twice.");
 }
 
@@ -178,10 +169,10 @@ static const char *fault_of_restriction(const struct evd_analysis_restriction *r
 }
 
 static void check_restrictions(const struct evd_analysis_definition *definition, struct evd_errors *errors) {
-    struct evd_uuid_map asked = set_new(definition->restrictions.count, errors->arena);
+    struct evd_uuid_map asked = evd_uuid_map_of(errors->arena, definition->restrictions.count);
     for (size_t i = 0; i < definition->restrictions.count; i++) {
         const struct evd_analysis_restriction *each = &definition->restrictions.items[i];
-        const char *fault = is_repeated(&asked, evd_uuid_derive("moderator", &each->question, 1))
+        const char *fault = !evd_uuid_map_add(&asked, evd_uuid_derive("moderator", &each->question, 1))
                                 ? "This question is listed twice."
                                 : fault_of_restriction(each);
         if (fault != NULL) note_item(errors, "/definition/restrictions", i, fault);

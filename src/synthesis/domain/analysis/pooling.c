@@ -2,6 +2,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/review_methods.h"
 #include "evidenced/synthesis/domain/conversion/unconverted.h"
@@ -241,9 +242,7 @@ static void take_doubts(const struct run *run, const struct evd_analysis_plan *p
                 rules, evd_uuid_nil(),
                 evd_named_outcome(EVD_NAMED_IDS(doubt), doubt->form, doubt->outcome, rules->arena)))
             continue;
-        if (view->doubts.count == 0)
-            view->doubts.items = EVD_NEW_ARRAY(rules->arena, struct evd_import_doubt, plan->doubts.count - i);
-        view->doubts.items[view->doubts.count++] = *doubt;
+        *EVD_LIST_APPEND(rules->arena, view->doubts) = *doubt;
     }
 }
 

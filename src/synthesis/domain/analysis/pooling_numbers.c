@@ -1,6 +1,7 @@
 /* The numbers of a result, as the API shows them. */
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
 #include "evidenced/synthesis/domain/wording/numbers.h"
 
@@ -205,12 +206,9 @@ static void show_asymmetry(const struct evd_meta_egger *test, struct evd_analysi
 
 static void show_other_correlations(const struct evd_meta_result *meta, struct evd_analysis_result *view,
                                     struct evd_arena *arena) {
-    if (meta->other_correlation_count == 0) return;
-    view->other_correlations.count = meta->other_correlation_count;
-    view->other_correlations.items =
-        EVD_NEW_ARRAY(arena, struct evd_analysis_other_correlation, meta->other_correlation_count);
+    view->other_correlations.count = 0;
     for (size_t i = 0; i < meta->other_correlation_count; i++)
-        view->other_correlations.items[i] = (struct evd_analysis_other_correlation){
+        *EVD_LIST_APPEND(arena, view->other_correlations) = (struct evd_analysis_other_correlation){
             .correlation = evd_meta_decimal(meta->other_correlations[i].correlation, arena),
             .pooled = fit_of(&meta->other_correlations[i].fit, arena)};
 }
@@ -223,12 +221,11 @@ static void show_other_model(struct evd_analysis_result *view, const struct evd_
                                                    .subgroup = subgroup != NULL ? subgroup->name : (struct evd_text){0},
                                                    .estimate = evd_meta_decimal(shown.estimate, arena),
                                                    .interval = limits_of(shown, arena)};
-    view->other_models.items[view->other_models.count++] = other;
+    *EVD_LIST_APPEND(arena, view->other_models) = other;
 }
 
 static void show_other_models(const struct evd_meta_result *meta, struct evd_analysis_result *view,
                               struct evd_arena *arena) {
-    view->other_models.items = EVD_NEW_ARRAY(arena, struct evd_analysis_other_model, 2 * (meta->subgroup_count + 1));
     view->other_models.count = 0;
     for (size_t i = 0; i <= meta->subgroup_count; i++) {
         const struct evd_meta_subgroup *subgroup = i == 0 ? NULL : &meta->subgroups[i - 1];
@@ -242,7 +239,6 @@ static void show_other_models(const struct evd_meta_result *meta, struct evd_ana
         if (fragility->is_narrower_than_wald)
             show_other_model(view, subgroup, "wald", "Wald interval", fragility->wald, arena);
     }
-    if (view->other_models.count == 0) view->other_models.items = NULL;
 }
 
 static void count_designs(struct evd_pooling *pooling, struct evd_arena *arena) {
@@ -252,9 +248,8 @@ static void count_designs(struct evd_pooling *pooling, struct evd_arena *arena) 
     for (size_t i = 0; pooling->details != NULL && i < pooling->meta.row_count; i++) {
         const evd_uuid study = pooling->meta.rows[i].study_id;
         if (pooling->meta.row_results[i].effect.estimability != EVD_META_ESTIMABLE ||
-            evd_uuid_map_get(&counted, study) != NULL)
+            !evd_uuid_map_add(&counted, study))
             continue;
-        evd_uuid_map_put(&counted, study, pooling);
         pooling->view.trial_count += pooling->details[i].design == EVD_DESIGN_TRIAL;
         pooling->view.observational_count += evd_design_is_observational(pooling->details[i].design);
     }

@@ -183,14 +183,11 @@ static bool can_be_named(const struct evd_glossary *glossary, const struct evd_f
 
 static void show_ids(const struct evd_glossary *glossary, const struct evd_form_data *form,
                      struct evd_analysed_form *view, struct evd_arena *arena) {
-    struct evd_buffer ids;
-    evd_buffer_init(&ids, arena, EVD_KIB);
+    view->ids.items = EVD_NEW(arena, struct evd_named_id); /* an empty list is sent too */
     for (const struct evd_glossary_entry *each = glossary->entries; each != NULL; each = each->next)
         if (each->main == each && evd_uuid_equal(each->form, form->id) && can_be_named(glossary, form, each))
-            evd_buffer_add(&ids, &(struct evd_named_id){.name = each->label, .form = form->id, .id = each->id},
-                           sizeof(struct evd_named_id));
-    view->ids.items = (struct evd_named_id *)ids.bytes;
-    view->ids.count = ids.size_bytes / sizeof(struct evd_named_id);
+            *EVD_LIST_APPEND(arena, view->ids) =
+                (struct evd_named_id){.name = each->label, .form = form->id, .id = each->id};
 }
 
 static struct evd_analysed_form survey_form(struct survey *survey, const struct evd_form_data *form) {
@@ -249,10 +246,8 @@ static double distance(struct evd_text a, struct evd_text b) {
 /* Adds the studies that report the time. False if all were there. */
 static bool adds_study(struct evd_uuid_map *studies, const struct evd_name_count *time) {
     bool adds = false;
-    for (struct evd_name_use *use = time->uses; use != NULL; use = use->earlier) {
-        adds |= evd_uuid_map_get(studies, use->study->id) == NULL;
-        evd_uuid_map_put(studies, use->study->id, use);
-    }
+    for (struct evd_name_use *use = time->uses; use != NULL; use = use->earlier)
+        adds |= evd_uuid_map_add(studies, use->study->id);
     return adds;
 }
 

@@ -20,15 +20,8 @@ static void find_questions(struct evd_analysis_rows *rows) {
     if (rows->question_count < wanted.count) rows->question_count = 0;
 }
 
-#define GROW(rows, member, type, most)                                                                                 \
-    ((rows)->member =                                                                                                  \
-         grown((rows)->member, (rows)->capacity * sizeof(type), (most) * sizeof(type), (rows)->rules->arena))
-
-static void *grown(const void *items, size_t old_bytes, size_t new_bytes, struct evd_arena *arena) {
-    void *copy = evd_arena_alloc(arena, new_bytes);
-    if (old_bytes > 0) memcpy(copy, items, old_bytes);
-    return copy;
-}
+#define GROW(rows, member, most)                                                                                       \
+    ((rows)->member = EVD_ARRAY_COPY((rows)->rules->arena, (rows)->member, (rows)->capacity, (most) - (rows)->capacity))
 
 static bool combines_controls(const struct evd_analysis_rules *rules) {
     return (rules->split == EVD_SPLIT_ARMS || evd_analysis_splits_by_description(rules)) &&
@@ -41,12 +34,12 @@ static void reserve(struct evd_analysis_rows *rows, size_t count) {
     if (count <= rows->capacity) return;
     const size_t wanted = count > 4 * rows->capacity ? count : 4 * rows->capacity,
                  most = wanted < EVD_LIMIT_ANALYSIS_ROWS ? wanted : EVD_LIMIT_ANALYSIS_ROWS;
-    GROW(rows, items, struct evd_meta_row, most);
-    GROW(rows, views, struct evd_analysis_row, most);
-    GROW(rows, details, struct evd_pooled_row, most);
-    GROW(rows, candidates, struct evd_candidates, most);
-    GROW(rows, subgroups, struct evd_subgroup, most);
-    if (combines_controls(rows->rules)) GROW(rows, total_items, struct evd_meta_row, most);
+    GROW(rows, items, most);
+    GROW(rows, views, most);
+    GROW(rows, details, most);
+    GROW(rows, candidates, most);
+    GROW(rows, subgroups, most);
+    if (combines_controls(rows->rules)) GROW(rows, total_items, most);
     rows->capacity = most;
 }
 
@@ -180,10 +173,8 @@ static struct evd_pooled_row detail_of(struct evd_analysis_rows *rows, const str
             evd_uuid_map_put(&rows->spellings, each->time.term.key, &each->time.term.name);
         const struct evd_text *spelling = evd_uuid_map_get(&rows->spellings, each->time.term.key),
                               name = evd_time_without_effect(*spelling);
-        bool is_new = name.size_bytes > 0;
-        for (size_t at = 0; at < detail.times.count; at++)
-            is_new &= !evd_text_equal(detail.times.items[at], name);
-        if (is_new) detail.times.items[detail.times.count++] = name;
+        if (name.size_bytes > 0 && !evd_texts_contain(detail.times, name))
+            detail.times.items[detail.times.count++] = name;
     }
     const struct evd_study_result *first = source->items[0]->first;
     const struct evd_text entered[] = {evd_uuid_part(&first->time.key), evd_uuid_part(&first->subgroup.term.key),
@@ -269,8 +260,7 @@ static void note_subject(struct evd_analysis_rows *rows, const struct source *so
             evd_sorted_name_find(&rows->rules->names.outcomes, source->study->id, source->items[i]->first->outcome)
                 .term;
         rows->has_other_unit |= source->items[i]->has_other_unit;
-        if (evd_uuid_map_get(&rows->outcomes, outcome.key) != NULL) continue;
-        evd_uuid_map_put(&rows->outcomes, outcome.key, source->items[i]);
+        if (!evd_uuid_map_add(&rows->outcomes, outcome.key)) continue;
         rows->outcome = evd_names_join(rows->outcome, rows->rules->is_correlated ? " and " : " or ", outcome.name,
                                        rows->rules->arena);
     }

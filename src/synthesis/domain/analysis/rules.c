@@ -310,18 +310,12 @@ struct evd_subgroup evd_subgroup_of_result(const struct evd_analysis_rules *rule
 
 /* Preparing the look-ups. Of equal names, the first wins. */
 
-static struct evd_uuid_map map_for(size_t count, struct evd_arena *arena) {
-    struct evd_uuid_map map;
-    evd_uuid_map_init(&map, arena, count + 1);
-    return map;
-}
-
 static void index_outcomes(struct evd_analysis_rules *rules) {
     const struct evd_analysis_definition *definition = rules->definition;
     const struct evd_texts names = definition->outcomes;
     rules->named_outcomes = EVD_NEW_ARRAY(rules->arena, struct evd_term, names.count);
-    rules->outcomes = map_for(names.count, rules->arena);
-    rules->namesakes = map_for(names.count, rules->arena);
+    rules->outcomes = evd_uuid_map_of(rules->arena, names.count);
+    rules->namesakes = evd_uuid_map_of(rules->arena, names.count);
     for (size_t i = names.count; i-- > 0;) {
         rules->named_outcomes[i] =
             evd_named_outcome(EVD_NAMED_IDS(definition), definition->form, names.items[i], rules->arena);
@@ -352,7 +346,7 @@ static void index_times(struct evd_analysis_rules *rules) {
     for (size_t i = 0; i < names.count; i++)
         rules->names_effects |= has_effect_number(names.items[i]);
     rules->names_effects = rules->names_effects && !numbers_effects_in_times(rules->form);
-    rules->times = map_for(names.count, rules->arena);
+    rules->times = evd_uuid_map_of(rules->arena, names.count);
     for (size_t i = names.count; i-- > 0;) {
         const struct evd_term time = evd_term_of_time(names.items[i], rules->arena);
         evd_uuid_map_put(&rules->times, evd_sorted_name_find(&rules->names.times, evd_uuid_nil(), time).term.key,
@@ -377,18 +371,18 @@ static void index_other_spellings(struct evd_analysis_rules *rules, struct evd_t
 
 static void index_lists(struct evd_analysis_rules *rules) {
     const struct evd_analysis_definition *definition = rules->definition;
-    rules->scales = map_for(definition->scales.count, rules->arena);
-    rules->changes = map_for(definition->changes.count, rules->arena);
-    rules->subgroups = map_for(definition->subgroups.count + EVD_LIMIT_ANALYSIS_NAMES, rules->arena);
+    rules->scales = evd_uuid_map_of(rules->arena, definition->scales.count);
+    rules->changes = evd_uuid_map_of(rules->arena, definition->changes.count);
+    rules->subgroups = evd_uuid_map_of(rules->arena, definition->subgroups.count + EVD_LIMIT_ANALYSIS_NAMES);
     for (size_t i = 0; i < definition->scales.count; i++)
         evd_uuid_map_put(&rules->scales, evd_term_of(definition->scales.items[i].unit, rules->arena).key,
                          &definition->scales.items[i]);
-    rules->bias_results = map_for(definition->bias_results.count, rules->arena);
+    rules->bias_results = evd_uuid_map_of(rules->arena, definition->bias_results.count);
     for (size_t i = 0; i < definition->bias_results.count; i++)
         evd_uuid_map_put(&rules->bias_results, evd_term_of(definition->bias_results.items[i], rules->arena).key,
                          &definition->bias_results.items[i]);
     const struct evd_analysis_conversions *conversions = definition->conversions;
-    rules->signs = map_for(conversions == NULL ? 0 : conversions->signs.count, rules->arena);
+    rules->signs = evd_uuid_map_of(rules->arena, conversions == NULL ? 0 : conversions->signs.count);
     for (size_t i = 0; conversions != NULL && i < conversions->signs.count; i++)
         evd_uuid_map_put(&rules->signs, conversions->signs.items[i].study, &conversions->signs.items[i]);
     for (size_t i = 0; i < definition->changes.count; i++)

@@ -1,6 +1,7 @@
 #include "synthesis/domain/analysis/suggested_arms.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/results/arm_name.h"
 #include "synthesis/domain/analysis/tally.h"
 
@@ -120,16 +121,12 @@ static struct evd_arm_sorting *copy_sorting(const struct evd_arm_sorting *stored
                                             size_t renamed_count, struct evd_arena *arena) {
     struct evd_arm_sorting *copy = evd_arena_copy(arena, stored, sizeof *stored);
     copy->interventions.items =
-        EVD_NEW_ARRAY(arena, struct evd_intervention, stored->interventions.count + tally->count);
-    copy->arms.items =
-        EVD_NEW_ARRAY(arena, struct evd_arm_assignment, stored->arms.count + tally->count + renamed_count);
-    for (size_t i = 0; i < stored->interventions.count; i++)
-        copy->interventions.items[i] = stored->interventions.items[i];
+        EVD_ARRAY_COPY(arena, stored->interventions.items, stored->interventions.count, tally->count);
+    copy->arms.items = EVD_ARRAY_COPY(arena, stored->arms.items, stored->arms.count, tally->count + renamed_count);
     for (size_t i = 0; i < stored->arms.count; i++) {
         const struct evd_name_count *used =
             tally->count == 0 ? NULL
                               : evd_uuid_map_get(&tally->by_key, evd_term_of(stored->arms.items[i].arm, arena).key);
-        copy->arms.items[i] = stored->arms.items[i];
         if (used != NULL) copy->arms.items[i].arm = used->term.name;
     }
     return copy;
@@ -189,18 +186,18 @@ struct sided_arm {
 /* Only a study that has both a marked control and another arm shows which side an arm is on. */
 static const struct sided_arm *sided_arms(const struct evd_review_data *data, struct evd_arena *arena,
                                           size_t *ret_count) {
-    struct evd_buffer found;
-    evd_buffer_init(&found, arena, EVD_KIB);
+    struct sided_arm *found = NULL;
+    size_t count = 0;
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
         for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next) {
             size_t controls = 0;
             for (size_t i = 0; i < study->arm_count; i++)
                 controls += study->arms[i].is_control;
             for (size_t i = 0; controls > 0 && controls < study->arm_count && i < study->arm_count; i++)
-                evd_buffer_add(&found, &(struct sided_arm){study->id, &study->arms[i]}, sizeof(struct sided_arm));
+                *EVD_ARRAY_APPEND(arena, found, count) = (struct sided_arm){study->id, &study->arms[i]};
         }
-    *ret_count = found.size_bytes / sizeof(struct sided_arm);
-    return (const struct sided_arm *)found.bytes;
+    *ret_count = count;
+    return found;
 }
 
 /* A side whose arms differ only in their dose is named after them. */

@@ -58,8 +58,7 @@ static void check_names(struct evd_checks *checks, const struct evd_analysis_res
         evd_uuid key = evd_checklist_fact(evd_text_from(each->cause));
         evd_checklist_add_id(&key, each->subjects);
         evd_checklist_add_id(&key, is_of_study ? each->study : analysis->id);
-        if (evd_uuid_map_get(seen, key) != NULL) continue;
-        evd_uuid_map_put(seen, key, seen);
+        if (!evd_uuid_map_add(seen, key)) continue;
         note(checks, analysis, is_of_study ? EVD_TEXT("") : analysis->definition->name,
              (struct evd_checklist_case){.kind = EVD_CHECKLIST_UNCLEAR_NAME,
                                          .study = each->study,

@@ -11,9 +11,7 @@ struct evd_text evd_detail_shortened(struct evd_text text, struct evd_arena *are
 }
 
 void evd_detail_add(struct evd_buffer *list, struct evd_text part) {
-    if (part.size_bytes == 0) return;
-    if (list->size_bytes > 0) evd_buffer_print(list, ", ");
-    evd_buffer_add_text(list, evd_detail_shortened(part, list->arena));
+    if (part.size_bytes > 0) evd_buffer_add_item(list, ", ", evd_detail_shortened(part, list->arena));
 }
 
 void evd_detail_add_place(struct evd_buffer *list, const struct evd_elements *elements,

@@ -9,10 +9,6 @@
 
 enum { MOST_NAMED_DISPUTES = 8, MOST_COVERING_INSTANCES = 200 };
 
-static int by_text(const void *a, const void *b) {
-    return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
-}
-
 static bool is_below(const struct evd_item *item, const struct evd_item *instance) {
     return item != instance && item->path_count >= instance->path_count &&
            evd_uuid_equal(evd_answer_context(instance->question, item->path, instance->path_count),
@@ -57,18 +53,11 @@ static struct evd_text dispute_names(const struct evd_result_study *study, struc
         more += !is_covered[i] && names.count == MOST_NAMED_DISPUTES;
         if (is_covered[i] || more > 0) continue;
         const struct evd_text name = dispute_name(study, &disputes.items[i], arena);
-        size_t at = 0;
-        while (at < names.count && evd_text_compare(names.items[at], name) != 0)
-            at++;
-        if (at == names.count) EVD_LIST_PUT(arena, names, NULL, &name);
+        if (!evd_texts_contain(names, name)) *EVD_LIST_APPEND(arena, names) = name;
     }
-    qsort(names.items, names.count, sizeof *names.items, by_text);
-    struct evd_buffer list;
-    evd_buffer_init(&list, arena, EVD_DETAIL_PART_BYTES);
-    for (size_t i = 0; i < names.count; i++)
-        evd_buffer_print(&list, "%s" EVD_TEXT_FMT, i > 0 ? "; " : "", EVD_TEXT_ARG(names.items[i]));
-    if (more > 0) evd_buffer_print(&list, "; and %zu more", more);
-    return evd_buffer_text(&list);
+    evd_texts_sort(names);
+    if (more > 0) *EVD_LIST_APPEND(arena, names) = evd_text_print(arena, "and %zu more", more);
+    return evd_texts_join(names, "; ", arena);
 }
 
 /* Another correction or query is a new fact. The detail depends on what the caller may see. */

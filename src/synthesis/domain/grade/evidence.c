@@ -87,13 +87,6 @@ static const char *select_rows(struct evd_evidence *evidence, struct evd_arena *
     return NULL;
 }
 
-/* Adds the study to the set. */
-static bool is_new_in(struct evd_uuid_map *set, evd_uuid study) {
-    if (evd_uuid_map_get(set, study) != NULL) return false;
-    evd_uuid_map_put(set, study, set->buckets);
-    return true;
-}
-
 static size_t shown_count(const struct evd_pooling *pooling, evd_uuid study) {
     size_t count = 0;
     for (size_t i = 0; i < pooling->meta.row_count; i++)
@@ -117,7 +110,7 @@ static void count_studies(struct evd_evidence *evidence, struct evd_arena *arena
     evd_uuid_map_init(&unsized, arena, evidence->row_count + 1);
     for (size_t i = 0; i < evidence->row_count; i++) {
         const struct evd_meta_row *row = evidence->rows[i].row;
-        const bool is_new = is_new_in(&all, row->study_id);
+        const bool is_new = evd_uuid_map_add(&all, row->study_id);
         const enum evd_study_design design =
             evidence->rows[i].shown == NULL ? EVD_DESIGN_UNSTATED : evidence->rows[i].shown->design;
         evidence->study_count += is_new;
@@ -133,7 +126,7 @@ static void count_studies(struct evd_evidence *evidence, struct evd_arena *arena
         else if (stated_size_of(evidence, &evidence->rows[i]) > 0)
             evidence->participants += stated_size_of(evidence, &evidence->rows[i]);
         else
-            evidence->unsized_count += is_new_in(&unsized, row->study_id);
+            evidence->unsized_count += evd_uuid_map_add(&unsized, row->study_id);
     }
     assert(evidence->fit->study_count <= evidence->study_count);
     evidence->unestimated_count = evidence->study_count - evidence->fit->study_count;
@@ -228,7 +221,7 @@ static enum evd_absolute_obstacle control_risk_obstacle(const struct evd_evidenc
     bool has_case_control_counts = false;
     evd_uuid_map_init(&counted, arena, evidence->row_count + 1);
     for (const struct evd_evidence_row *each = evidence->rows; each < evidence->rows + evidence->row_count; each++) {
-        if (!isnan(control_value(each))) count += is_new_in(&counted, each->row->study_id);
+        if (!isnan(control_value(each))) count += evd_uuid_map_add(&counted, each->row->study_id);
         has_case_control_counts |= evd_evidence_row_is_case_control(each) && each->row->data.kind == EVD_META_EVENTS;
     }
     if (count == 0) return has_case_control_counts ? EVD_ABSOLUTE_CASE_CONTROL : EVD_ABSOLUTE_NO_RISK;

@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/identity/arms.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
 
 /* Did another arm give up this name in the same publication, and take the one before it? */
@@ -46,10 +47,8 @@ static evd_uuid dated_id(evd_uuid key, const struct evd_arm_assignment *assignme
 /* 0 for an entry of 0.7.0 or earlier. */
 static int64_t sorted_ms(const struct evd_analysis_plan *plan, evd_uuid key,
                          const struct evd_arm_assignment *assignment) {
-    const evd_uuid id = dated_id(key, assignment);
-    for (size_t i = 0; i < plan->arm_dates.count; i++)
-        if (evd_uuid_equal(plan->arm_dates.items[i].assignment, id)) return plan->arm_dates.items[i].at;
-    return 0;
+    const struct evd_dated_assignment *date = EVD_LIST_FIND(plan->arm_dates, assignment, dated_id(key, assignment));
+    return date == NULL ? 0 : date->at;
 }
 
 /* The entry for one of the arm's names that was made for this arm, and not for an earlier or later holder. */

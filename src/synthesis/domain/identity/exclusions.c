@@ -6,21 +6,19 @@
 #include <assert.h>
 
 struct evd_uuids evd_plan_excluded(const struct evd_analysis_plan *plan, struct evd_arena *arena) {
-    struct evd_buffer ids;
-    evd_buffer_init(&ids, arena, sizeof(evd_uuid));
+    struct evd_uuids ids = {0};
     for (size_t i = 0; i < plan->analyses.count; i++) {
         const struct evd_analysis_definition *definition = plan->analyses.items[i].definition;
         for (size_t at = 0; at < definition->exclusions.count; at++)
-            evd_buffer_add(&ids, &definition->exclusions.items[at].study, sizeof(evd_uuid));
+            *EVD_LIST_APPEND(arena, ids) = definition->exclusions.items[at].study;
     }
-    return (struct evd_uuids){(evd_uuid *)ids.bytes, ids.size_bytes / sizeof(evd_uuid)};
+    return ids;
 }
 
 struct evd_moved_exclusions evd_moved_exclusions_of(const struct evd_analysis_plan *plan, struct evd_uuids studies,
                                                     struct evd_arena *arena) {
-    struct evd_buffer moved;
-    size_t next = 0;
-    evd_buffer_init(&moved, arena, sizeof(struct evd_moved_exclusion));
+    struct evd_moved_exclusion *moved = NULL;
+    size_t count = 0, next = 0;
     for (size_t i = 0; i < plan->analyses.count; i++) {
         const struct evd_analysis *analysis = &plan->analyses.items[i];
         assert(next + analysis->definition->exclusions.count <= studies.count);
@@ -28,11 +26,10 @@ struct evd_moved_exclusions evd_moved_exclusions_of(const struct evd_analysis_pl
             const struct evd_moved_exclusion each = {.analysis = analysis->id,
                                                      .report = analysis->definition->exclusions.items[at].study,
                                                      .study = studies.items[next++]};
-            if (!evd_uuid_equal(each.report, each.study)) evd_buffer_add(&moved, &each, sizeof each);
+            if (!evd_uuid_equal(each.report, each.study)) *EVD_ARRAY_APPEND(arena, moved, count) = each;
         }
     }
-    return (struct evd_moved_exclusions){(const struct evd_moved_exclusion *)moved.bytes,
-                                         moved.size_bytes / sizeof(struct evd_moved_exclusion)};
+    return (struct evd_moved_exclusions){moved, count};
 }
 
 evd_uuid evd_excluded_study(struct evd_moved_exclusions moved, evd_uuid analysis, evd_uuid report) {

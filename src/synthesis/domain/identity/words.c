@@ -2,6 +2,7 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 
 enum { EXPECTED_WORDS = 8 };
 
@@ -15,8 +16,7 @@ static bool has(const struct evd_uuid_map *set, evd_uuid key) {
 
 void evd_typed_names_add(struct evd_uuid_map *set, struct evd_named_ids ids) {
     for (size_t i = 0; i < ids.count; i++)
-        if (evd_uuid_is_nil(ids.items[i].id))
-            evd_uuid_map_put(set, evd_name_key(ids.items[i].name, set->arena), set->buckets);
+        if (evd_uuid_is_nil(ids.items[i].id)) evd_uuid_map_add(set, evd_name_key(ids.items[i].name, set->arena));
 }
 
 /* Where a request's name disagrees with all its ids, the name wins. In a sorting it may have one of each form. */
@@ -109,9 +109,7 @@ void evd_words_add(struct evd_words *words, struct evd_text label, const struct 
     if (entry != NULL && evd_uuid_equal(entry->scope, evd_outcome_scope(entry->form))) named.form = entry->form;
     const struct evd_text parts[] = {label, evd_uuid_part(&named.id)};
     const evd_uuid key = evd_uuid_derive("word", parts, EVD_COUNT_OF(parts));
-    if (has(&words->written, key)) return;
-    evd_uuid_map_put(&words->written, key, words->written.buckets);
-    evd_buffer_add(&words->out, &named, sizeof named);
+    if (evd_uuid_map_add(&words->written, key)) evd_buffer_add(&words->out, &named, sizeof named);
 }
 
 static struct evd_text label_of(const struct evd_words *words, evd_uuid form, evd_uuid scope, struct evd_text name,
@@ -139,16 +137,15 @@ static bool is_among(struct evd_texts labels, struct evd_text label, struct evd_
 struct evd_title evd_words_relabel_title(struct evd_words *words, const struct evd_analysis_definition *of,
                                          struct evd_text title, enum evd_composed_kind kind) {
     const evd_uuid scope = evd_outcome_scope(of->form);
-    const struct evd_text *known = NULL;
-    for (size_t i = 0; words->composed != NULL && known == NULL && i < words->composed->names.count; i++)
-        if (evd_text_equal(words->composed->names.items[i].name, title))
-            known = &words->composed->names.items[i].outcome;
+    const struct evd_composed_name *known =
+        words->composed == NULL ? NULL : EVD_LIST_FIND(words->composed->names, name, title);
     const size_t starts[] = {0, evd_title_number_bytes(title)};
     for (size_t i = 0; i < (starts[1] == 0 ? 1U : 2U); i++)
         for (size_t end = title.size_bytes; end > starts[i]; end--) {
             const struct evd_text name = {title.bytes + starts[i], end - starts[i]},
                                   rest = {title.bytes + end, title.size_bytes - end};
-            if (known != NULL ? !evd_text_equal(name, *known) : !evd_rest_ends_part(rest, kind, of->times)) continue;
+            if (known != NULL ? !evd_text_equal(name, known->outcome) : !evd_rest_ends_part(rest, kind, of->times))
+                continue;
             const evd_uuid key = evd_name_key(name, words->arena);
             const bool is_typed = has(&words->typed, key) || has(words->kept, key),
                        is_stated =

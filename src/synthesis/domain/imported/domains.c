@@ -3,6 +3,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/records/list.h"
 #include "synthesis/domain/imported/mapping.h"
 
 #include <assert.h>
@@ -278,9 +279,7 @@ void evd_imported_domains_ask(struct evd_imported_review *review, const struct e
         .review = review, .bias = bias, .choices = choices, .choice_count = choice_count, .arena = arena};
     if (bias->count == 0 || review->bias_domain_count == 0) return;
     struct evd_imported_question *questions =
-        EVD_NEW_ARRAY(arena, struct evd_imported_question, review->question_count + review->bias_domain_count + 1);
-    for (size_t i = 0; i < review->question_count; i++)
-        questions[i] = review->questions[i];
+        EVD_ARRAY_COPY(arena, review->questions, review->question_count, review->bias_domain_count + 1);
     review->questions = questions;
     if (has_unknown_code(review, evd_imported_domains_match(review, bias, arena)) && !ask_for_tool(&asking)) return;
     const struct evd_question **matched = evd_imported_domains_match(review, bias, arena);

@@ -2,6 +2,7 @@
 
 #include "domain/forms/answer_bound.h"
 #include "evidenced/domain/forms/elements.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/imported/domains.h"
 #include "evidenced/synthesis/domain/imported/spelling.h"
@@ -168,9 +169,8 @@ struct evd_text evd_imported_outcome_name(const struct evd_imported_mapping *map
 /* Beside a checklist, "High" may be a high quality or a high risk. There only an option's own name counts. */
 static bool takes_risk_names(const struct evd_bias_form *bias, const struct evd_question *question) {
     if (!evd_question_judges_bias(question)) return false;
-    for (const struct evd_bias_tool *tool = bias->tools; tool < bias->tools + bias->count; tool++)
-        if (evd_text_equal(tool->id, question->tool_id)) return evd_bias_aspect(tool) != EVD_RATES_QUALITY;
-    return false;
+    const struct evd_bias_tool *tool = EVD_ARRAY_FIND(bias->tools, bias->count, id, question->tool_id);
+    return tool != NULL && evd_bias_aspect(tool) != EVD_RATES_QUALITY;
 }
 
 static const struct evd_question_option *find_option(const struct evd_imported_mapping *mapping,

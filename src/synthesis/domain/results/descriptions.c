@@ -171,19 +171,13 @@ static evd_uuid rivals_of(const struct search *search, const struct row *row) {
 
 static void join_rivals(struct search *search, struct row *row) {
     const evd_uuid key = rivals_of(search, row);
-    row->rivals = evd_uuid_map_get(&search->rivals, key);
-    if (row->rivals == NULL)
-        evd_uuid_map_put(&search->rivals, key, row->rivals = EVD_NEW(search->arena, struct rivals));
+    row->rivals = EVD_UUID_MAP_ENSURE(&search->rivals, key, struct rivals);
     row->next = row->rivals->first;
     row->rivals->first = row;
     row->rivals->count++;
     if (row->next == NULL || number_of(row).size_bytes > 0) return;
-    struct pairing *pairing = evd_uuid_map_get(&search->pairings, pairing_of(row->found));
-    if (pairing == NULL) {
-        pairing = EVD_NEW(search->arena, struct pairing);
-        pairing->pairs_by = EVD_NEW_ARRAY(search->arena, bool, search->question_count);
-        evd_uuid_map_put(&search->pairings, pairing_of(row->found), pairing);
-    }
+    struct pairing *pairing = EVD_UUID_MAP_ENSURE(&search->pairings, pairing_of(row->found), struct pairing);
+    if (pairing->pairs_by == NULL) pairing->pairs_by = EVD_NEW_ARRAY(search->arena, bool, search->question_count);
     for (size_t i = 0; i < search->question_count; i++)
         pairing->pairs_by[i] |= differ_in(search, row, row->next, i);
     pairing->control_has_several |= row->found->arm != NULL && evd_element_is_control(row->found->arm);

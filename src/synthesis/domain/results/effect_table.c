@@ -260,13 +260,10 @@ struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, 
 static struct evd_text spelling_of(struct evd_spellings *spellings, enum evd_measure measure, struct evd_text name,
                                    struct evd_arena *scratch) {
     if (name.size_bytes == 0) return name;
-    evd_uuid key = evd_result_name_id(measure, name, scratch);
-    const struct evd_text *first = evd_uuid_map_get(&spellings->by_key, key);
-    if (first != NULL) return *first;
-    struct evd_text *copy = EVD_NEW(spellings->by_key.arena, struct evd_text);
-    *copy = evd_text_copy(spellings->by_key.arena, name);
-    evd_uuid_map_put(&spellings->by_key, key, copy);
-    return name;
+    struct evd_text *first =
+        EVD_UUID_MAP_ENSURE(&spellings->by_key, evd_result_name_id(measure, name, scratch), struct evd_text);
+    if (first->size_bytes == 0) *first = evd_text_copy(spellings->by_key.arena, name);
+    return *first;
 }
 
 struct evd_result_subject evd_spellings_apply(struct evd_spellings *spellings, struct evd_result_subject subject,

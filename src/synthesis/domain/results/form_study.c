@@ -1,5 +1,7 @@
 #include "evidenced/synthesis/domain/results/form_study.h"
 
+#include "evidenced/records/list.h"
+
 #include <assert.h>
 
 void evd_result_study_tabulate(struct evd_result_study *study, const struct evd_result_form *form,
@@ -8,10 +10,8 @@ void evd_result_study_tabulate(struct evd_result_study *study, const struct evd_
     if (form->effects.has_results) study->effects = evd_effect_table_of(&form->effects, &study->elements, arena);
     if (form->bias.count > 0)
         study->bias_count = evd_bias_rows(&form->bias, &study->elements, arena, &study->bias_rows);
-    struct evd_items all = {.items =
-                                EVD_NEW_ARRAY(arena, struct evd_item, study->queried.count + study->differing.count)};
-    for (size_t i = 0; i < study->queried.count; i++)
-        all.items[all.count++] = study->queried.items[i];
+    struct evd_items all = study->queried;
+    all.items = EVD_ARRAY_COPY(arena, all.items, all.count, study->differing.count);
     for (size_t i = 0; i < study->differing.count; i++)
         all.items[all.count++] = study->differing.items[i];
     study->marks = evd_marks_of(&form->effects, &study->elements, all, arena);

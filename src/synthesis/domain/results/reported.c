@@ -3,6 +3,7 @@
 #include "domain/forms/answer_bound.h"
 #include "domain/reconciliation/alignment.h"
 #include "evidenced/base/arena.h"
+#include "evidenced/records/list.h"
 
 #include <assert.h>
 
@@ -42,9 +43,8 @@ static uint64_t not_reported_in(const struct evd_element *element) {
         if (element->answers[i].question->measure != EVD_MEASURE_NOT_REPORTED || value->kind != EVD_ANSWER_TEXTS)
             continue;
         for (enum evd_measure measure = EVD_MEASURE_ARM; measure < EVD_END_OF_measure; measure++)
-            for (size_t at = 0; at < value->texts.count; at++)
-                if (evd_text_equal(value->texts.items[at], evd_name_text(&evd_names_measure, evd_name_of(measure))))
-                    measures |= EVD_MEASURE_BIT(measure);
+            if (evd_texts_contain(value->texts, evd_name_text(&evd_names_measure, evd_name_of(measure))))
+                measures |= EVD_MEASURE_BIT(measure);
     }
     return measures;
 }

@@ -2,6 +2,7 @@
 
 #include "domain/forms/answer_bound.h"
 #include "evidenced/base/array.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/wording/names.h"
@@ -11,12 +12,6 @@
 
 enum { MOST_NAMED_CHOICES = 3 }; /* above this, naming the others may be shorter */
 
-static bool has_id(struct evd_texts ids, struct evd_text id) {
-    for (size_t i = 0; i < ids.count; i++)
-        if (evd_text_equal(ids.items[i], id)) return true;
-    return false;
-}
-
 static bool has_range(const struct evd_analysis_restriction *restriction) {
     return restriction->from.size_bytes > 0 || restriction->to.size_bytes > 0;
 }
@@ -24,7 +19,7 @@ static bool has_range(const struct evd_analysis_restriction *restriction) {
 static bool fits(const struct evd_analysis_restriction *restriction, const struct evd_moderator_question *question) {
     if (!evd_text_equal(question->id, restriction->question)) return false;
     for (size_t i = 0; i < restriction->choices.count; i++)
-        if (!has_id(question->choice_ids, restriction->choices.items[i])) return false;
+        if (!evd_texts_contain(question->choice_ids, restriction->choices.items[i])) return false;
     return question->is_numeric || !has_range(restriction);
 }
 
@@ -56,9 +51,10 @@ static enum evd_eligibility eligibility_of_value(const struct evd_restrictions *
     const struct evd_moderator_question *question = &restrictions->moderators.items[restrictions->questions[item]];
     if (value.size_bytes == 0 && restriction->unanswered.value != 0)
         return restriction->unanswered.value == EVD_UNANSWERED_KEPT ? EVD_ELIGIBLE : EVD_INELIGIBLE;
-    if (question->is_numeric ? !evd_decimal_is_valid(value) : !has_id(question->choice_ids, value))
+    if (question->is_numeric ? !evd_decimal_is_valid(value) : !evd_texts_contain(question->choice_ids, value))
         return EVD_ELIGIBILITY_UNANSWERED;
-    const bool is_kept = question->is_numeric ? is_in_range(restriction, value) : has_id(restriction->choices, value);
+    const bool is_kept =
+        question->is_numeric ? is_in_range(restriction, value) : evd_texts_contain(restriction->choices, value);
     return is_kept ? EVD_ELIGIBLE : EVD_INELIGIBLE;
 }
 
@@ -133,7 +129,7 @@ static struct evd_text choice_words(struct evd_texts kept, const struct evd_mode
     const bool names_others = kept.count > MOST_NAMED_CHOICES && 2 * kept.count > question->choices.count;
     struct evd_text words = {0};
     for (size_t i = 0; i < question->choices.count; i++)
-        if (has_id(kept, question->choice_ids.items[i]) != names_others)
+        if (evd_texts_contain(kept, question->choice_ids.items[i]) != names_others)
             words = evd_names_join(words, names_others ? " and " : " or ", question->choices.items[i], arena);
     return names_others ? evd_names_join(EVD_TEXT("any"), " except ", words, arena) : words;
 }
@@ -156,14 +152,10 @@ struct evd_text evd_restrictions_words(const struct evd_restrictions *restrictio
     return words;
 }
 
-static int compare_texts(const void *a, const void *b) {
-    return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
-}
-
 static evd_uuid digest_of_set(struct evd_texts set, struct evd_arena *scratch) {
     if (set.count == 0) return evd_uuid_nil();
     struct evd_text *sorted = evd_arena_copy(scratch, set.items, set.count * sizeof *set.items);
-    qsort(sorted, set.count, sizeof *sorted, compare_texts);
+    evd_texts_sort((struct evd_texts){sorted, set.count});
     evd_uuid digest = evd_uuid_nil();
     for (size_t i = 0; i < set.count; i++)
         digest = evd_uuid_derive("restrictionSet", (const struct evd_text[]){evd_uuid_part(&digest), sorted[i]}, 2);

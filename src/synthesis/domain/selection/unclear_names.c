@@ -1,6 +1,7 @@
 #include "synthesis/domain/selection/unclear_names.h"
 
 #include "evidenced/domain/overview/checklist.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/analysis/risk.h"
 #include "synthesis/domain/selection/judged.h"
@@ -23,10 +24,8 @@ static void add_named(const struct search *search, evd_uuid study, const char *c
                       struct evd_text names, struct evd_text text) {
     struct evd_analysis_result *view = search->view;
     const evd_uuid likeness = names.size_bytes == 0 ? evd_uuid_nil() : evd_checklist_fact(names);
-    if (view->unclear_names.count == 0)
-        view->unclear_names.items = EVD_NEW_ARRAY(search->arena, struct evd_unclear_name, MOST_NAMES);
     if (view->unclear_names.count < MOST_NAMES)
-        view->unclear_names.items[view->unclear_names.count++] = (struct evd_unclear_name){
+        *EVD_LIST_APPEND(search->arena, view->unclear_names) = (struct evd_unclear_name){
             .study = study, .text = text, .cause = cause, .subjects = subjects, .likeness = likeness};
 }
 
@@ -170,12 +169,9 @@ static bool is_joined(struct evd_text value) {
 }
 
 static bool is_used(const struct evd_analysis_definition *definition, struct evd_text question) {
-    bool is_found = evd_text_equal(definition->subgroup_question, question);
-    for (size_t i = 0; i < definition->moderators.count; i++)
-        is_found |= evd_text_equal(definition->moderators.items[i], question);
-    for (size_t i = 0; i < definition->restrictions.count; i++)
-        is_found |= evd_text_equal(definition->restrictions.items[i].question, question);
-    return is_found;
+    return evd_text_equal(definition->subgroup_question, question) ||
+           evd_texts_contain(definition->moderators, question) ||
+           EVD_LIST_FIND(definition->restrictions, question, question) != NULL;
 }
 
 /*

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/time_words.h"
 #include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/domain/grade/conclusion.h"
@@ -56,10 +57,6 @@ static void add_subject(struct evd_grade_conclusion *conclusion, const struct ev
     conclusion->subgroup = if_any(subject->subgroup);
 }
 
-static int compare_keys(const void *a, const void *b) {
-    return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
-}
-
 /* The lowest digests, so that an update which adds studies keeps some of them. No label of the review is in them. */
 static struct evd_texts result_keys_of(const struct evd_evidence *evidence, struct evd_arena *arena) {
     struct evd_texts keys = {EVD_NEW_ARRAY(arena, struct evd_text, evidence->row_count), 0};
@@ -73,7 +70,7 @@ static struct evd_texts result_keys_of(const struct evd_evidence *evidence, stru
             evd_text_print(arena, "%02x%02x%02x%02x", key.bytes[0], key.bytes[1], key.bytes[2], key.bytes[3]);
     }
     if (keys.count == 0) return (struct evd_texts){0};
-    qsort(keys.items, keys.count, sizeof *keys.items, compare_keys);
+    evd_texts_sort(keys);
     if (keys.count > MOST_RESULT_KEYS) keys.count = MOST_RESULT_KEYS;
     return keys;
 }
@@ -194,8 +191,7 @@ static struct evd_text digits_of(struct evd_text text, struct evd_arena *arena) 
 /* A rename changes no conclusion, and keeps its results. False if those of either are unknown. */
 static bool have_other_results(const struct evd_grade_conclusion *before, const struct evd_grade_conclusion *after) {
     for (size_t i = 0; i < before->result_keys.count; i++)
-        for (size_t at = 0; at < after->result_keys.count; at++)
-            if (evd_text_equal(before->result_keys.items[i], after->result_keys.items[at])) return false;
+        if (evd_texts_contain(after->result_keys, before->result_keys.items[i])) return false;
     return before->result_keys.count > 0 && after->result_keys.count > 0;
 }
 

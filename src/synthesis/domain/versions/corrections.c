@@ -169,10 +169,7 @@ static struct evd_uuid_map index_unchanged(struct numbers after, struct evd_aren
         for (size_t i = 0; i < result->number_count; i++)
             is_unchanged &= !is_changed(&after.items[first + i]);
         if (!is_unchanged || result->value == 0) continue;
-        const evd_uuid key = numbers_key(result);
-        struct copies *copies = evd_uuid_map_get(&index, key);
-        if (copies == NULL) copies = EVD_NEW(scratch, struct copies);
-        evd_uuid_map_put(&index, key, copies);
+        struct copies *copies = EVD_UUID_MAP_ENSURE(&index, numbers_key(result), struct copies);
         if (copies->count < MOST_COPIES) copies->items[copies->count++] = result;
     }
     return index;

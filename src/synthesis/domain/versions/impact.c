@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/domain/versions/impact.h"
 
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/time_words.h"
 #include "evidenced/synthesis/domain/versions/retracted_pooling.h"
 #include "evidenced/synthesis/domain/versions/totals.h"
@@ -29,9 +30,7 @@ struct evd_impact_basis evd_impact_basis_of(const struct evd_analysis *analysis,
 /* Showing the numbers changes the view, and several impacts may share a pooling. */
 static struct evd_pooling with_own_view(const struct evd_pooling *pooling, struct evd_arena *scratch) {
     struct evd_pooling copy = *pooling;
-    copy.view.rows.items = EVD_NEW_ARRAY(scratch, struct evd_analysis_row, pooling->view.rows.count);
-    for (size_t i = 0; i < pooling->view.rows.count; i++)
-        copy.view.rows.items[i] = pooling->view.rows.items[i];
+    copy.view.rows.items = EVD_ARRAY_COPY(scratch, copy.view.rows.items, copy.view.rows.count, 0);
     return copy;
 }
 

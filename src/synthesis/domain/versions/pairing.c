@@ -133,10 +133,9 @@ static struct evd_analysis_definition *with_excluded_studies(const struct evd_an
                                                              struct evd_arena *arena) {
     const struct evd_analysis_definition *from = analysis->definition;
     struct evd_analysis_definition *to = evd_arena_copy(arena, from, sizeof *from);
-    to->exclusions.items = EVD_NEW_ARRAY(arena, struct evd_analysis_exclusion, from->exclusions.count);
+    to->exclusions.items = EVD_ARRAY_COPY(arena, from->exclusions.items, from->exclusions.count, 0);
     for (size_t i = 0; i < from->exclusions.count; i++) {
         struct evd_analysis_exclusion *each = &to->exclusions.items[i];
-        *each = from->exclusions.items[i];
         if (!excludes(later, each->study)) each->study = evd_excluded_study(moved, analysis->id, each->study);
     }
     return to;

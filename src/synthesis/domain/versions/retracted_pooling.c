@@ -21,9 +21,7 @@ static const struct evd_analysis *excluding(const struct evd_analysis *analysis,
     struct evd_analysis *copy = evd_arena_copy(arena, analysis, sizeof *analysis);
     struct evd_analysis_definition *definition = copy->definition = evd_arena_copy(arena, stored, sizeof *stored);
     definition->exclusions.items =
-        EVD_NEW_ARRAY(arena, struct evd_analysis_exclusion, stored->exclusions.count + studies.count);
-    for (size_t i = 0; i < stored->exclusions.count; i++)
-        definition->exclusions.items[i] = stored->exclusions.items[i];
+        EVD_ARRAY_COPY(arena, stored->exclusions.items, stored->exclusions.count, studies.count);
     for (size_t i = 0; i < studies.count; i++)
         definition->exclusions.items[definition->exclusions.count++] =
             (struct evd_analysis_exclusion){.study = studies.items[i], .reason = EVD_TEXT("Retracted")};
@@ -51,10 +49,7 @@ void evd_pooling_add_retractions(struct evd_pooling *pooling, const struct evd_a
                                  const struct evd_review_data *data, struct evd_arena *arena) {
     const struct evd_form_data *form = evd_review_data_form(data, pooling->view.analysis->definition->form);
     struct evd_uuids retracted = {0};
-    for (const struct evd_study_data *study = form == NULL ? NULL : form->studies; study != NULL; study = study->next) {
-        if (!study->is_retracted) continue;
-        if (retracted.count == 0) retracted.items = EVD_NEW_ARRAY(arena, evd_uuid, form->study_count);
-        retracted.items[retracted.count++] = study->id;
-    }
+    for (const struct evd_study_data *study = form == NULL ? NULL : form->studies; study != NULL; study = study->next)
+        if (study->is_retracted) *EVD_LIST_APPEND(arena, retracted) = study->id;
     if (retracted.count > 0) evd_pooling_set_retracted(pooling, plan, data, retracted, arena);
 }

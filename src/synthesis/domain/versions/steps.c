@@ -61,16 +61,12 @@ static struct stop relabelled(const struct run *run, const struct evd_analysis *
     const evd_uuid scope = glossary == NULL ? evd_uuid_nil() : evd_subgroups_scope(definition, glossary);
     if (evd_uuid_is_nil(scope)) return stop;
     struct evd_analysis_result *to = evd_arena_copy(run->scratch, from, sizeof *from);
-    to->rows.items = EVD_NEW_ARRAY(run->scratch, struct evd_analysis_row, from->rows.count);
-    to->subgroups.items = EVD_NEW_ARRAY(run->scratch, struct evd_analysis_subgroup, from->subgroups.count);
-    for (size_t i = 0; i < from->rows.count; i++) {
-        struct evd_analysis_row *row = &to->rows.items[i];
-        *row = from->rows.items[i];
+    to->rows.items = EVD_ARRAY_COPY(run->scratch, from->rows.items, from->rows.count, 0);
+    to->subgroups.items = EVD_ARRAY_COPY(run->scratch, from->subgroups.items, from->subgroups.count, 0);
+    for (struct evd_analysis_row *row = to->rows.items; row < to->rows.items + to->rows.count; row++)
         row->subgroup = evd_label_now(glossary, scope, row->subgroup, run->pair->before_ms, run->scratch);
-    }
-    for (size_t i = 0; i < from->subgroups.count; i++) {
+    for (size_t i = 0; i < to->subgroups.count; i++) {
         struct evd_analysis_subgroup *subgroup = &to->subgroups.items[i];
-        *subgroup = from->subgroups.items[i];
         subgroup->name = evd_label_now(glossary, scope, subgroup->name, run->pair->before_ms, run->scratch);
     }
     stop.result = to;
@@ -112,12 +108,8 @@ static struct evd_uuid_map rows_by_study(const struct run *run, const struct evd
     evd_uuid_map_init(&map, run->scratch, result->rows.count + 1);
     for (size_t i = 0; i < result->rows.count; i++) {
         const evd_uuid id = evd_form_pairing_follow(&run->pairing, result->rows.items[i].study);
-        struct study_rows *rows = evd_uuid_map_get(&map, id);
-        if (rows == NULL) {
-            rows = EVD_NEW(run->scratch, struct study_rows);
-            rows->first = &result->rows.items[i];
-            evd_uuid_map_put(&map, id, rows);
-        }
+        struct study_rows *rows = EVD_UUID_MAP_ENSURE(&map, id, struct study_rows);
+        if (rows->first == NULL) rows->first = &result->rows.items[i];
         rows->count++;
     }
     return map;

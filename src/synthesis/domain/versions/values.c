@@ -73,9 +73,7 @@ struct analysis {
 /* How often this pair has now been seen, from 1. */
 static size_t count_repeat(struct analysis *analysis, struct evd_text id, evd_uuid study) {
     const evd_uuid key = evd_uuid_derive("repeat", (struct evd_text[]){id, evd_uuid_part(&study)}, 2);
-    size_t *count = evd_uuid_map_get(&analysis->repeats, key);
-    if (count == NULL) evd_uuid_map_put(&analysis->repeats, key, count = EVD_NEW(analysis->scratch, size_t));
-    return ++*count;
+    return ++*EVD_UUID_MAP_ENSURE(&analysis->repeats, key, size_t);
 }
 
 static struct size size_of(const struct analysis *analysis, const struct evd_analysis_row *row) {

@@ -30,11 +30,8 @@ static void write_without_retracted(struct evd_buffer *out, const struct evd_pag
 }
 
 static bool is_outside(const struct evd_grade_table_view *table, const struct evd_grade_row_view *row) {
-    for (size_t i = 0; i < table->definition->rows.count; i++) {
-        const struct evd_grade_row *stored = &table->definition->rows.items[i];
-        if (evd_text_equal(stored->id, row->id)) return !evd_uuid_is_nil(stored->outside);
-    }
-    return false;
+    const struct evd_grade_row *stored = EVD_LIST_FIND(table->definition->rows, id, row->id);
+    return stored != NULL && !evd_uuid_is_nil(stored->outside);
 }
 
 /* An outside result's footnote says where it comes from, and whether its data have changed since. */

@@ -4,6 +4,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/array.h"
 #include "evidenced/base/ascii.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/results/effect_measure.h"
 #include "formats/scan.h"
 
@@ -191,9 +192,7 @@ const struct evd_recipe_part *evd_recipe_part_of(struct evd_recipe_source source
 
 struct evd_recipe_part *evd_recipe_add_part(struct evd_recipe_source *source, struct evd_recipe_part part,
                                             struct evd_arena *arena) {
-    struct evd_recipe_part *parts = EVD_NEW_ARRAY(arena, struct evd_recipe_part, source->count + 1);
-    for (size_t i = 0; i < source->count; i++)
-        parts[i] = source->parts[i];
+    struct evd_recipe_part *parts = EVD_ARRAY_COPY(arena, source->parts, source->count, 1);
     parts[source->count] = part;
     source->parts = parts;
     return &parts[source->count++];

@@ -1,4 +1,5 @@
 /* The outcomes whose results Move in left out, from a study and from those that were merged into it. */
+#include "evidenced/records/list.h"
 #include "evidenced/workflow/batch.h"
 #include "synthesis/reports/reader/parts.h"
 
@@ -6,9 +7,7 @@ static void add_from(struct evd_result_study *study, const struct evd_study *rec
                      struct evd_arena *arena) {
     if (record == NULL || record->untaken.count == 0) return;
     struct evd_untaken_outcome *all =
-        EVD_NEW_ARRAY(arena, struct evd_untaken_outcome, study->untaken_count + record->untaken.count);
-    for (size_t i = 0; i < study->untaken_count; i++)
-        all[i] = study->untaken[i];
+        EVD_ARRAY_COPY(arena, study->untaken, study->untaken_count, record->untaken.count);
     for (size_t i = 0; i < record->untaken.count; i++) {
         const struct evd_untaken_outcome *each = &record->untaken.items[i];
         if (evd_uuid_equal(each->form, study->gold->form) && each->adopted_at <= until_ms)
