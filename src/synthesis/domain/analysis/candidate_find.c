@@ -263,12 +263,11 @@ struct evd_text evd_study_result_kind(const struct evd_study_result *result, str
                                         [EVD_RESULT_INCIDENCE] = "rate in one group",
                                         [EVD_RESULT_CORRELATION] = "correlation",
                                         [EVD_RESULT_DIAGNOSTIC] = "diagnostic counts"};
-    if (result->estimate_flag != NULL)
-        return evd_names_join(evd_text_from(kinds[result->type]), " ",
-                              evd_text_from(evd_meta_measure_of_estimate(evd_text_from(result->estimate_flag))->name),
-                              arena);
-    return evd_names_join(evd_text_from(kinds[result->type]), " ",
-                          evd_name_text(&evd_names_effect_measure, evd_name_of(result->estimate_type)), arena);
+    const struct evd_text measure =
+        result->estimate_flag != NULL
+            ? evd_text_from(evd_meta_measure_of_estimate(evd_text_from(result->estimate_flag))->name)
+            : evd_name_text(&evd_names_effect_measure, evd_name_of(result->estimate_type));
+    return evd_names_join(evd_text_from(kinds[result->type]), " ", measure, arena);
 }
 
 /* Stored choices name a candidate by its label, so this wording is part of the stored format. */

@@ -204,15 +204,11 @@ static void copy_numbers(const struct copying *copying, const struct evd_result 
     result->numbers = evd_arena_copy(copying->arena, numbers, result->number_count * sizeof *numbers);
 }
 
-static double number_of(struct evd_text text, struct evd_arena *scratch) {
-    return text.size_bytes == 0 ? NAN : strtod(evd_text_copy(scratch, text).bytes, NULL);
-}
-
 /* Cochrane Handbook, section 23.1.4. */
 static double design_effect_of(const struct evd_text *values, struct evd_arena *scratch) {
     if (!evd_text_equal(values[EVD_MEASURE_DESIGN], EVD_TEXT("cluster"))) return 1;
-    double size = number_of(values[EVD_MEASURE_CLUSTER_SIZE], scratch),
-           icc = number_of(values[EVD_MEASURE_ICC], scratch);
+    double size = evd_result_number(values[EVD_MEASURE_CLUSTER_SIZE], scratch),
+           icc = evd_result_number(values[EVD_MEASURE_ICC], scratch);
     return size >= 1 && icc >= 0 && icc <= 1 ? 1 + (size - 1) * icc : NAN;
 }
 
@@ -247,15 +243,15 @@ static bool is_convertible(const struct evd_result *from, const struct evd_study
 static void copy_convertible(const struct copying *copying, const struct evd_result *from,
                              struct evd_study_result *result) {
     struct evd_arena *scratch = copying->scratch;
-    const double value = number_of(from->value, scratch);
+    const double value = evd_result_number(from->value, scratch);
     const struct evd_convertible numbers = {
-        .five = {.minimum = number_of(evd_result_reported(from, EVD_MEASURE_MINIMUM), scratch),
-                 .q1 = number_of(evd_result_reported(from, EVD_MEASURE_Q1), scratch),
+        .five = {.minimum = evd_result_number(evd_result_reported(from, EVD_MEASURE_MINIMUM), scratch),
+                 .q1 = evd_result_number(evd_result_reported(from, EVD_MEASURE_Q1), scratch),
                  .median = value,
-                 .q3 = number_of(evd_result_reported(from, EVD_MEASURE_Q3), scratch),
-                 .maximum = number_of(evd_result_reported(from, EVD_MEASURE_MAXIMUM), scratch)},
-        .test = {.p = number_of(evd_result_reported(from, EVD_MEASURE_P_VALUE), scratch),
-                 .t = number_of(evd_result_reported(from, EVD_MEASURE_T_VALUE), scratch)}};
+                 .q3 = evd_result_number(evd_result_reported(from, EVD_MEASURE_Q3), scratch),
+                 .maximum = evd_result_number(evd_result_reported(from, EVD_MEASURE_MAXIMUM), scratch)},
+        .test = {.p = evd_result_number(evd_result_reported(from, EVD_MEASURE_P_VALUE), scratch),
+                 .t = evd_result_number(evd_result_reported(from, EVD_MEASURE_T_VALUE), scratch)}};
     result->convertible = evd_arena_copy(copying->arena, &numbers, sizeof numbers);
     result->value = evd_result_is_ratio(from) ? log(value) : value;
 }
@@ -323,10 +319,10 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
         .design = design_of(values[EVD_MEASURE_DESIGN]),
         .spread_method = from->method,
         .design_effect = design_effect_of(values, scratch),
-        .value = number_of(is_estimate ? from->effect : from->value, scratch),
-        .spread = number_of(from->spread, scratch),
-        .participants = number_of(values[EVD_MEASURE_PARTICIPANTS], scratch),
-        .person_time = number_of(values[EVD_MEASURE_PERSON_TIME], scratch)};
+        .value = evd_result_number(is_estimate ? from->effect : from->value, scratch),
+        .spread = evd_result_number(from->spread, scratch),
+        .participants = evd_result_number(values[EVD_MEASURE_PARTICIPANTS], scratch),
+        .person_time = evd_result_number(values[EVD_MEASURE_PERSON_TIME], scratch)};
     result.order = found->order;
     identify_result(copying, found, &result);
     copy_descriptions(copying, found, &result);
@@ -389,9 +385,11 @@ static void copy_bias(const struct copying *copying, const struct evd_result_stu
     }
 }
 
-static struct evd_form_data *add_form(struct evd_review_data *data, const struct evd_result_form *from) {
+static struct evd_form_data *find_or_add_form(struct evd_review_data *data, const struct evd_result_form *from) {
     struct evd_arena *arena = data->arena;
-    struct evd_form_data *form = EVD_NEW(arena, struct evd_form_data);
+    struct evd_form_data *form = evd_review_data_form(data, from->id);
+    if (form != NULL) return form;
+    form = EVD_NEW(arena, struct evd_form_data);
     *form = (struct evd_form_data){.next = data->forms,
                                    .id = from->id,
                                    .name = evd_text_copy(arena, from->name),
@@ -447,11 +445,6 @@ evd_uuid evd_review_data_digest(const struct evd_review_data *data) {
     const char flags[] = {(char)data->keeps_sources, (char)(data->outcomes.arena == NULL)};
     const struct evd_text parts[] = {evd_uuid_part(&outcomes), evd_uuid_part(&labels), {flags, sizeof flags}};
     return evd_uuid_derive("reviewData", parts, EVD_COUNT_OF(parts));
-}
-
-static struct evd_form_data *find_or_add_form(struct evd_review_data *data, const struct evd_result_form *form) {
-    struct evd_form_data *found = evd_review_data_form(data, form->id);
-    return found != NULL ? found : add_form(data, form);
 }
 
 /* An unchanged answer keeps its revision. */

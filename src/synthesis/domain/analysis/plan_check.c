@@ -179,15 +179,9 @@ static void check_restrictions(const struct evd_analysis_definition *definition,
     }
 }
 
-struct rule {
-    bool is_broken;
-    const char *member, *message;
-};
-
-static void check_rules(const struct rule *rules, size_t count, struct evd_errors *errors) {
-    for (size_t i = 0; i < count; i++)
-        if (rules[i].is_broken)
-            note(errors, evd_text_print(errors->arena, "/definition/%s", rules[i].member), rules[i].message);
+static void check_rules(const struct evd_input_rule *rules, size_t count, struct evd_errors *errors) {
+    evd_errors_add_broken(errors, EVD_TEXT("/definition"), evd_error_code_name(EVD_ERROR_INVALID_ANALYSIS), rules,
+                          count);
 }
 
 static bool has_times(const struct evd_analysis_definition *definition) {
@@ -202,7 +196,7 @@ static void check_subject(const struct evd_analysis_definition *definition, cons
     const bool has_arms = evd_analysis_base_measure(definition)->has_comparator;
     const bool compares = has_arms && !definition->single_mean;
     const char *bad_window = window_fault(definition->window);
-    const struct rule rules[] = {
+    const struct evd_input_rule rules[] = {
         {evd_text_is_blank(definition->name), "name", "Give the analysis a name."},
         {definition->outcomes.count == 0, "outcomes", "Choose an outcome."},
         {!has_times(definition), "times", "Choose at least one time."},
@@ -226,7 +220,7 @@ static void check_model(const struct evd_analysis_definition *definition, struct
     int model = evd_analysis_base_model(definition);
     bool is_common = model == EVD_POOLING_INVERSE_VARIANCE || model == EVD_POOLING_MANTEL_HAENSZEL;
     bool is_mantel_haenszel = model == EVD_POOLING_MANTEL_HAENSZEL || definition->mantel_haenszel_random;
-    const struct rule rules[] = {
+    const struct evd_input_rule rules[] = {
         {is_mantel_haenszel && measure->strata != EVD_STRATA_MANTEL_HAENSZEL, "model",
          "Mantel-Haenszel pools risk ratios, odds ratios, risk differences and rate ratios only."},
         {definition->mantel_haenszel_random && model != EVD_POOLING_DERSIMONIAN_LAIRD, "mantelHaenszelRandom",
@@ -259,7 +253,7 @@ static void check_correlation(const struct evd_analysis_definition *definition, 
     if (correlation.size_bytes == 0) return;
     const bool is_allowed = evd_decimal_is_valid(correlation) && evd_decimal_compare(correlation, EVD_TEXT("0")) >= 0 &&
                             evd_decimal_compare(correlation, EVD_TEXT("0.9")) <= 0;
-    const struct rule rules[] = {
+    const struct evd_input_rule rules[] = {
         {!is_allowed, "rowCorrelation", "The correlation is a number from 0 to 0.9, such as 0.5."},
         {!definition->three_level, "rowCorrelation", "Correlated rows need three levels."},
         {definition->shared_control.value != 0, "sharedControl",
@@ -291,7 +285,7 @@ static void check_layout(const struct evd_analysis_definition *definition, struc
     bool has_question = definition->subgroup_question.size_bytes > 0;
     bool is_between = has_question || definition->subgroups_by_bias;
     bool has_ends = evd_decimal_is_valid(definition->axis_from) && evd_decimal_is_valid(definition->axis_to);
-    const struct rule rules[] = {
+    const struct evd_input_rule rules[] = {
         {definition->subgroups_by_bias && has_question, "subgroupsByBias",
          "Form subgroups by a question or by the risk of bias, not by both."},
         {within != 0 && is_between, "subgroupsWithin", "Form subgroups within the studies or between them, not both."},
@@ -369,7 +363,7 @@ void evd_analysis_main_check(const struct evd_analysis_definition *next, const s
 
 void evd_analysis_update_check(const struct evd_analysis_definition *stored, const struct evd_analysis_definition *next,
                                struct evd_errors *errors) {
-    const struct rule rules[] = {
+    const struct evd_input_rule rules[] = {
         {turns_by_omission(stored, next), "event",
          "This would drop the stored event, and with it reverse which side is better. Send the event too, or "
          "confirm with resetsOmitted."},

@@ -134,24 +134,17 @@ static double stated_size_of(const struct source *source) {
     return has_estimate ? size : 0;
 }
 
-static size_t result_count_of(const struct source *source) {
-    size_t count = 0;
-    for (size_t i = 0; i < source->count; i++)
-        for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next)
-            count += 1 + (size_t)(each->baseline != NULL) + (size_t)(each->final != NULL);
-    return count;
-}
-
 static void add_results(struct evd_pooled_row *detail, const struct source *source, struct evd_arena *arena) {
-    detail->results = EVD_NEW_ARRAY(arena, size_t, result_count_of(source));
     for (size_t i = 0; i < source->count; i++) {
         const struct evd_text covariates = source->items[i]->first->adjusted_for;
         if (!evd_text_equal(covariates, detail->adjusted_for))
             detail->adjusted_for = evd_names_join(detail->adjusted_for, "; ", covariates, arena);
         for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next) {
-            detail->results[detail->result_count++] = each->result->order;
-            if (each->baseline != NULL) detail->results[detail->result_count++] = each->baseline->order;
-            if (each->final != NULL) detail->results[detail->result_count++] = each->final->order;
+            *EVD_ARRAY_APPEND(arena, detail->results, detail->result_count) = each->result->order;
+            if (each->baseline != NULL)
+                *EVD_ARRAY_APPEND(arena, detail->results, detail->result_count) = each->baseline->order;
+            if (each->final != NULL)
+                *EVD_ARRAY_APPEND(arena, detail->results, detail->result_count) = each->final->order;
         }
     }
 }
@@ -218,7 +211,7 @@ static void add_source(struct evd_analysis_row *view, const struct evd_candidate
     const char *side = member->side == EVD_SIDE_INTERVENTION ? "intervention" : "comparator";
     const struct evd_text timed = evd_names_join(result->outcome.name, ", ", result->time.name, arena);
     const bool is_own = result == member->result;
-    view->sources.items[view->sources.count++] = (struct evd_analysis_source){
+    *EVD_LIST_APPEND(arena, view->sources) = (struct evd_analysis_source){
         .part = evd_text_from(result->type == EVD_RESULT_ESTIMATE ? "effect" : side),
         .arm = result->arm == NULL ? ((struct evd_text){0}) : result->arm->name.name,
         .result = is_own ? of->label : timed,
@@ -236,7 +229,6 @@ static struct evd_analysis_row view_of(const struct evd_meta_row *row, const str
                                     .is_change = row->data.is_change,
                                     .is_reversed = row->data.is_reversed};
     if (row->judgements != NULL) view.risk = evd_text_from(evd_judgement_name(source->risk.overall));
-    view.sources.items = EVD_NEW_ARRAY(arena, struct evd_analysis_source, result_count_of(source));
     for (size_t i = 0; i < source->count; i++)
         for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next) {
             add_source(&view, each, each->result, source->items[i], arena);

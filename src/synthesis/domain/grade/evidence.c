@@ -235,10 +235,6 @@ static bool has_changes(const struct evd_evidence *evidence) {
     return false;
 }
 
-static double stated(struct evd_text decimal, struct evd_arena *arena) {
-    return decimal.size_bytes == 0 ? (double)NAN : evd_result_number(decimal, arena);
-}
-
 static struct evd_assumed_effect effect_at(const struct evd_evidence *evidence, double assumed,
                                            enum evd_absolute_obstacle otherwise) {
     struct evd_absolute_effect absolute = evd_absolute_effect_of(evidence->measure, evidence->fit->shown, assumed);
@@ -292,7 +288,7 @@ static struct evd_assumed_effect effect_on_risk(const struct evd_evidence *evide
                                                 const struct evd_assumed_risk *risk, struct evd_arena *arena) {
     const enum evd_meta_assumption assumption = evd_meta_measure_info(evidence->measure)->assumption;
     const bool is_stated = risk->per_1000.size_bytes > 0;
-    double assumed = stated(risk->per_1000, arena) / 1000;
+    double assumed = evd_result_number(risk->per_1000, arena) / 1000;
     enum evd_absolute_obstacle otherwise =
         assumption == EVD_ASSUMES_RATE ? EVD_ABSOLUTE_NO_RATE : EVD_ABSOLUTE_EXTREME_RISK;
     if (assumption == EVD_ASSUMES_RISK_AT_TIME &&
@@ -313,7 +309,7 @@ static struct evd_assumed_effect effect_on_scale(const struct evd_evidence *evid
     const struct evd_familiar_scale *scale = evidence->row->scale == NULL ? &none : evidence->row->scale;
     bool needs_sd = evd_meta_measure_info(evidence->measure)->assumption == EVD_ASSUMES_SCALE_SD;
     bool is_opposed = scale->better.value != 0 && scale->better.value != evidence->pooling->better;
-    double assumed = stated(needs_sd ? scale->sd : scale->mean, arena);
+    double assumed = evd_result_number(needs_sd ? scale->sd : scale->mean, arena);
     if (!isnan(assumed) && is_opposed && (!needs_sd || evidence->pooling->better == 0))
         return (struct evd_assumed_effect){.obstacle = EVD_ABSOLUTE_NO_DIRECTION};
     struct evd_assumed_effect effect =
@@ -337,10 +333,10 @@ static void add_effects(struct evd_evidence *evidence, struct evd_arena *arena) 
         if (row->risks.count > 0) evidence->effect_count = row->risks.count;
         for (size_t i = 0; i < evidence->effect_count; i++)
             effects[i] = effect_on_risk(evidence, row->risks.count == 0 ? &median : &row->risks.items[i], arena);
-        evidence->important = fmax(stated(row->important_per_1000, arena) / 1000, 0);
+        evidence->important = fmax(evd_result_number(row->important_per_1000, arena) / 1000, 0);
         return;
     }
-    evidence->important = fmax(stated(row->important_difference, arena), 0);
+    evidence->important = fmax(evd_result_number(row->important_difference, arena), 0);
     if (info->assumption == EVD_ASSUMES_CONTROL_MEAN) {
         double mean = has_changes(evidence) || has_several_control_values(evidence) ? (double)NAN
                                                                                     : control_median(evidence, arena);

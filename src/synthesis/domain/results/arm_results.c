@@ -110,8 +110,7 @@ static void add_name(const struct search *search, struct context *context, enum 
                               : measure == EVD_MEASURE_TIME  ? &context->time
                                                              : &context->subgroup;
     name = evd_text_trim(name);
-    if (part->size_bytes > 0) evd_buffer_add_text(part, EVD_TEXT(", "));
-    evd_buffer_add_text(part, name);
+    evd_buffer_add_item(part, ", ", name);
     add_to_key(search, context, measure, name);
 }
 

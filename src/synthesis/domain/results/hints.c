@@ -15,25 +15,22 @@ static const double SMALL_SD_FACTOR = 3, UNEQUAL_FACTOR = 5, LARGE_SMD = 3;
 static const double OUTLYING_Z = 4, FITTING_Z = 2;
 static const double MAD_TO_SD = 1.4826;
 
-const char *evd_hint_code(enum evd_hint hint) {
-    static const char *const codes[] = {
-        "",
-#define EVD_HINT(enumerator, code, sentence) (code),
+static const struct {
+    const char *code, *sentence;
+} wordings[] = {
+    {"", ""},
+#define EVD_HINT(enumerator, code, sentence) {(code), (sentence)},
 #include "evidenced/synthesis/domain/results/hints.def"
 #undef EVD_HINT
-    };
-    return codes[hint];
+};
+
+const char *evd_hint_code(enum evd_hint hint) {
+    return wordings[hint].code;
 }
 
 const char *evd_hint_sentence(enum evd_hint hint) {
-    static const char *const sentences[] = {
-        "",
-#define EVD_HINT(enumerator, code, sentence) (sentence),
-#include "evidenced/synthesis/domain/results/hints.def"
-#undef EVD_HINT
-    };
-    assert((size_t)hint < EVD_COUNT_OF(sentences));
-    return sentences[hint];
+    assert((size_t)hint < EVD_COUNT_OF(wordings));
+    return wordings[hint].sentence;
 }
 
 /* Rough effect sizes. They are only compared with each other, and never reported. */

@@ -226,10 +226,8 @@ static void add_data_steps(struct run *run, const struct evd_analysis *earlier) 
     const struct evd_analysis_plan *plan = evd_form_pairing_carry(pairing, pair, &carried, run->scratch);
     const struct evd_review_data *staying = filtered(pair->before.data, pairing->before, stays, pairing, run->scratch),
                                  *old = filtered(pair->after.data, pairing->after, is_old, pairing, run->scratch);
-    if (staying->forms->study_count < pairing->before->study_count) {
-        const struct evd_review_state rest = {pair->before.plan, staying};
-        add_step(run, EVD_CHANGE_DROPPED, stop_of(earlier, rest, run->arena, run->scratch));
-    }
+    if (staying->forms->study_count < pairing->before->study_count)
+        pool_step(run, EVD_CHANGE_DROPPED, earlier, (struct evd_review_state){pair->before.plan, staying});
     pool_step(run, EVD_CHANGE_CORRECTED, &carried, (struct evd_review_state){plan, old});
     if (old->forms->study_count < pairing->after->study_count)
         pool_step(run, EVD_CHANGE_ADDED, &carried, (struct evd_review_state){plan, pair->after.data});
