@@ -46,6 +46,12 @@ void evd_uuid_format(evd_uuid uuid, char ret_text[EVD_UUID_TEXT_BYTES + 1]) {
     *out = '\0';
 }
 
+struct evd_text evd_uuid_text(evd_uuid uuid, struct evd_arena *arena) {
+    char text[EVD_UUID_TEXT_BYTES + 1];
+    evd_uuid_format(uuid, text);
+    return evd_text_copy(arena, evd_text_from(text));
+}
+
 int evd_uuid_compare(evd_uuid a, evd_uuid b) {
     return memcmp(a.bytes, b.bytes, sizeof a.bytes);
 }

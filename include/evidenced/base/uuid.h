@@ -24,6 +24,9 @@ bool evd_uuid_parse(struct evd_text text, evd_uuid *ret_uuid);
 /** Lower case, NUL behind it. */
 void evd_uuid_format(evd_uuid uuid, char ret_text[EVD_UUID_TEXT_BYTES + 1]);
 
+/** The same in the arena. */
+struct evd_text evd_uuid_text(evd_uuid uuid, struct evd_arena *arena);
+
 /** All zero: stands for "none". */
 static inline evd_uuid evd_uuid_nil(void) {
     return (evd_uuid){{0}};

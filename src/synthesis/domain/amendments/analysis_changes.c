@@ -1,5 +1,6 @@
 /* What differs between two plans: in one analysis, or in the methods of all. */
 #include "evidenced/records/bson.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/analysis/review_methods.h"
@@ -174,10 +175,8 @@ static bool is_test_open(const struct evd_analysis_definition *was, const struct
 
 /* Further times only bring in results that would be left out. */
 static bool keeps_times(const struct evd_analysis_definition *was, const struct evd_analysis_definition *is) {
-    bool keeps = was->window == NULL && is->window == NULL && is->times.count >= was->times.count;
-    for (size_t i = 0; keeps && i < was->times.count; i++)
-        keeps = evd_text_equal(is->times.items[i], was->times.items[i]);
-    return keeps;
+    return was->window == NULL && is->window == NULL && is->times.count >= was->times.count &&
+           evd_texts_equal(was->times, (struct evd_texts){is->times.items, was->times.count});
 }
 
 /* Did the protocol state what `is` replaces? A default, and what the console proposes, state nothing. */

@@ -140,10 +140,8 @@ static struct evd_analysis_regression *regression_of(const struct evd_meta_resul
     for (size_t i = 0; i < fit->lacking_count; i++)
         view->lacking.items[i] = meta->total_rows[fit->lacking_rows[i]].label;
     if (fit->status != EVD_META_REGRESSION_FITTED) return view;
-    view->coefficients.items = EVD_NEW_ARRAY(arena, struct evd_analysis_coefficient, fit->coefficient_count);
-    view->coefficients.count = fit->coefficient_count;
     for (size_t i = 0; i < fit->coefficient_count; i++)
-        view->coefficients.items[i] = coefficient_of(meta, i, arena);
+        *EVD_LIST_APPEND(arena, view->coefficients) = coefficient_of(meta, i, arena);
     view->test = test_of(fit->joint, arena);
     view->heterogeneity = test_of(fit->residual, arena);
     if (fit->has_tau2) view->tau2 = evd_meta_decimal(fit->tau2, arena);

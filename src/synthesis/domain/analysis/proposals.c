@@ -183,7 +183,6 @@ static bool can_be_named(const struct evd_glossary *glossary, const struct evd_f
 
 static void show_ids(const struct evd_glossary *glossary, const struct evd_form_data *form,
                      struct evd_analysed_form *view, struct evd_arena *arena) {
-    view->ids.items = EVD_NEW(arena, struct evd_named_id); /* an empty list is sent too */
     for (const struct evd_glossary_entry *each = glossary->entries; each != NULL; each = each->next)
         if (each->main == each && evd_uuid_equal(each->form, form->id) && can_be_named(glossary, form, each))
             *EVD_LIST_APPEND(arena, view->ids) =

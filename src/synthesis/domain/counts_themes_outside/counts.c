@@ -339,10 +339,8 @@ static int by_position(const void *left, const void *right) {
 }
 
 static struct evd_synthesis_group group_of(const struct cell *cell, struct evd_arena *arena) {
-    char key[EVD_UUID_TEXT_BYTES + 1];
-    evd_uuid_format(cell->id, key);
     return (struct evd_synthesis_group){
-        .key = evd_text_copy(arena, evd_text_from(key)),
+        .key = evd_uuid_text(cell->id, arena),
         .name = cell->column == NULL
                     ? cell->row->label
                     : evd_text_print(arena, "%s × %s", cell->row->label.bytes, cell->column->label.bytes),

@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/imported/questions.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/form_data.h"
 
 #include <assert.h>
@@ -9,10 +10,8 @@
 enum { TEXT_BYTES = 600 };
 
 static struct evd_text in_words(const struct evd_imported_question *question, struct evd_text value) {
-    for (size_t i = 0; i < question->option_count; i++)
-        if (evd_text_equal(question->options[i].value, value))
-            return evd_text_cut(question->options[i].label, EVD_LIMIT_NAME_BYTES);
-    return evd_text_cut(value, EVD_LIMIT_NAME_BYTES);
+    const struct evd_imported_option *option = EVD_ARRAY_FIND(question->options, question->option_count, value, value);
+    return evd_text_cut(option != NULL ? option->label : value, EVD_LIMIT_NAME_BYTES);
 }
 
 static struct evd_text known_outcome(const struct evd_imported_review *review, struct evd_text name,

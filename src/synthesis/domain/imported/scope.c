@@ -1,5 +1,7 @@
 #include "evidenced/synthesis/domain/imported/scope.h"
 
+#include "evidenced/records/list.h"
+
 #define OPTION(value, label)                                                                                           \
     { EVD_TEXT_INIT(value), EVD_TEXT_INIT(label) }
 
@@ -36,10 +38,8 @@ static size_t answer(struct evd_imported_question *question, size_t stated, cons
 
 void evd_imported_scope_ask(struct evd_imported_review *review, const struct evd_imported_choice *choices,
                             size_t choice_count, struct evd_arena *arena) {
-    struct evd_imported_question *all = EVD_NEW_ARRAY(arena, struct evd_imported_question, review->question_count + 2);
+    struct evd_imported_question *all = EVD_ARRAY_COPY(arena, review->questions, review->question_count, 2);
     struct evd_imported_question *added = all + review->question_count;
-    for (size_t i = 0; i < review->question_count; i++)
-        all[i] = review->questions[i];
     added[0] = (struct evd_imported_question){.id = EVD_TEXT("kind"),
                                               .topic = EVD_IMPORTED_ASKS_OTHER,
                                               .text = EVD_TEXT("What kind of question does the review ask?"),

@@ -547,9 +547,7 @@ struct evd_counted_unit *evd_builder_unit(struct evd_builder *builder) {
 }
 
 const char *evd_builder_id(struct evd_builder *builder, const char *prefix, evd_uuid of) {
-    char digits[EVD_UUID_TEXT_BYTES + 1];
-    evd_uuid_format(of, digits);
-    return evd_text_print(builder->arena, "%s-%s", prefix, digits).bytes;
+    return evd_text_print(builder->arena, "%s-%s", prefix, evd_uuid_text(of, builder->arena).bytes).bytes;
 }
 
 /* The whole. */

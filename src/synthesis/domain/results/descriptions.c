@@ -289,11 +289,10 @@ void evd_results_tell_apart(const struct evd_effect_form *form, const struct evd
         if (evd_uuid_is_nil(result->variant)) continue;
         if (rows[i].rivals != NULL) result->description = description_of(&search, &rows[i], alike);
         /* The effect table sorts by the key, so numbered effects keep their order. */
-        char variant[EVD_UUID_TEXT_BYTES + 1];
         struct evd_buffer key = {.arena = arena};
-        evd_uuid_format(result->variant, variant);
         evd_buffer_add_text(&key, results[i].key);
-        evd_buffer_print(&key, "%20s%s", evd_text_copy(arena, number_of(&rows[i])).bytes, variant);
+        evd_buffer_print(&key, "%20s%s", evd_text_copy(arena, number_of(&rows[i])).bytes,
+                         evd_uuid_text(result->variant, arena).bytes);
         results[i].key = evd_buffer_text(&key);
     }
 }

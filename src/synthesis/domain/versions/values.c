@@ -23,12 +23,6 @@ static void add(struct evd_value_lists *lists, struct evd_result_value value) {
     *EVD_LIST_APPEND(lists->arena, lists->view.results) = value;
 }
 
-static struct evd_text id_text(evd_uuid id, struct evd_arena *arena) {
-    char text[EVD_UUID_TEXT_BYTES + 1];
-    evd_uuid_format(id, text);
-    return evd_text_copy(arena, evd_text_from(text));
-}
-
 /* A value without numbers, whose id and name continue those of `whole`. */
 static struct evd_result_value part_of(const struct evd_result_value *whole, const char *kind, struct evd_text id,
                                        struct evd_text name, struct evd_arena *arena) {
@@ -113,7 +107,7 @@ static struct evd_text subgroup_id(const struct analysis *analysis, struct evd_t
         glossary == NULL ? evd_uuid_nil() : evd_subgroups_scope(analysis->result->analysis->definition, glossary);
     const struct evd_glossary_entry *entry =
         evd_uuid_is_nil(scope) ? NULL : evd_glossary_holder(glossary, scope, name, analysis->scratch);
-    return id_text(entry != NULL ? entry->id : name_key(name), analysis->scratch);
+    return evd_uuid_text(entry != NULL ? entry->id : name_key(name), analysis->scratch);
 }
 
 static struct group *subgroup_named(const struct analysis *analysis, struct evd_text name) {
@@ -126,7 +120,7 @@ static void add_row(struct analysis *analysis, const struct group *total, const 
     /* Elsewhere a study is in one subgroup, and keeps its id when that is corrected. */
     const bool is_within = subgroup != NULL && analysis->result->analysis->definition->subgroups_within.value != 0;
     struct evd_result_value value = part_of(is_within ? &subgroup->value : &total->value, "study",
-                                            id_text(row->study, analysis->scratch), row->label, arena);
+                                            evd_uuid_text(row->study, analysis->scratch), row->label, arena);
     const size_t repeat = count_repeat(analysis, value.id, row->study);
     const struct size size = size_of(analysis, row);
     if (repeat > 1) value.id = evd_text_print(arena, "%s/%zu", value.id.bytes, repeat);
@@ -192,7 +186,7 @@ void evd_value_lists_add_analysis(struct evd_value_lists *lists, const struct ev
     struct analysis analysis = {.lists = lists, .result = result, .scratch = scratch};
     struct group *subgroups = EVD_NEW_ARRAY(scratch, struct group, result->subgroups.count);
     struct group total = {
-        .value = {.id = id_text(result->analysis->id, lists->arena),
+        .value = {.id = evd_uuid_text(result->analysis->id, lists->arena),
                   .name = definition->name,
                   .kind = EVD_TEXT("total"),
                   .is_main = evd_analysis_role_of(definition) == EVD_ANALYSIS_MAIN,
@@ -246,7 +240,7 @@ static void add_effect(struct evd_value_lists *lists, const struct evd_result_va
 }
 
 void evd_value_lists_add_findings(struct evd_value_lists *lists, const struct evd_grade_table_view *table) {
-    const struct evd_result_value whole = {.id = id_text(table->id, lists->arena)};
+    const struct evd_result_value whole = {.id = evd_uuid_text(table->id, lists->arena)};
     for (size_t i = 0; i < table->rows.count; i++) {
         const struct evd_grade_row_view *row = &table->rows.items[i];
         const struct evd_result_value value = part_of(&whole, "absolute", row->id, row->outcome, lists->arena);
@@ -265,7 +259,7 @@ void evd_value_lists_add_outside(struct evd_value_lists *lists, const struct evd
         const struct evd_outside_definition *outside = synthesis->definition->outside;
         if (outside == NULL || outside->estimate == NULL) continue;
         const double participants = outside->participants > 0 ? (double)outside->participants : NAN;
-        add(lists, (struct evd_result_value){.id = id_text(synthesis->id, lists->arena),
+        add(lists, (struct evd_result_value){.id = evd_uuid_text(synthesis->id, lists->arena),
                                              .name = synthesis->definition->name,
                                              .kind = EVD_TEXT("outside"),
                                              .is_main = true,

@@ -193,10 +193,7 @@ static size_t count_earlier_rows(const struct conversion *conversion, const stru
     const size_t place[] = {study->index, conversion->analysis.outcome,
                             conversion->has_total ? EVD_IMPORTED_NONE : subgroup};
     const evd_uuid key = evd_uuid_derive("rows", &(struct evd_text){(const char *)place, sizeof place}, 1);
-    if (evd_uuid_map_get(&builder->named, key) == NULL)
-        evd_uuid_map_put(&builder->named, key, EVD_NEW(builder->arena, size_t));
-    size_t *count = evd_uuid_map_get(&builder->named, key);
-    return (*count)++;
+    return (*EVD_UUID_MAP_ENSURE(&builder->named, key, size_t))++;
 }
 
 /* RevMan pools a study's rows as independent. Here only rows with arms of their own are, so later rows get those. */

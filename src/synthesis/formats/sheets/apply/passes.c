@@ -1,4 +1,5 @@
 /* Gives recipes the columns and rows of their table. */
+#include "evidenced/records/list.h"
 #include "synthesis/formats/sheets/apply/apply.h"
 
 static bool are_same_parts(const struct evd_recipe_part *a, const struct evd_recipe_part *b) {
@@ -33,9 +34,7 @@ static bool take_same_rows(const struct evd_recipe *a, const struct evd_recipe *
     for (size_t i = 0; i < a->filter_count && is_same; i++) {
         const struct evd_recipe_filter *own = &a->filters[i], *other = &b->filters[i];
         is_same = own->column == other->column && own->is_negated == other->is_negated &&
-                  own->values.count == other->values.count;
-        for (size_t at = 0; at < own->values.count && is_same; at++)
-            is_same = evd_text_equal(own->values.items[at], other->values.items[at]);
+                  evd_texts_equal(own->values, other->values);
     }
     return is_same;
 }
