@@ -244,10 +244,8 @@ static void add_citation(struct evd_builder *builder, int64_t number) {
 
 void evd_builder_add_source(struct evd_builder *builder, struct evd_manuscript_reference report) {
     if (evd_uuid_map_get(&builder->sources, report.study) != NULL) return;
-    struct evd_manuscript_reference *kept = EVD_NEW(builder->arena, struct evd_manuscript_reference);
-    *kept = report;
-    kept->number = 0;
-    evd_uuid_map_put(&builder->sources, report.study, kept);
+    report.number = 0;
+    evd_uuid_map_put(&builder->sources, report.study, evd_arena_copy(builder->arena, &report, sizeof report));
 }
 
 void evd_builder_cite_study(struct evd_builder *builder, evd_uuid study) {
@@ -367,14 +365,12 @@ void evd_builder_head(struct evd_builder *builder) {
     assert(builder->table != NULL && builder->table->rows.count == 0);
     end_runs(builder);
     builder->row = EVD_LIST_APPEND(builder->arena, builder->table->head);
-    *builder->row = (struct evd_manuscript_row){0};
 }
 
 struct evd_manuscript_row *evd_builder_row(struct evd_builder *builder) {
     assert(builder->table != NULL);
     end_runs(builder);
     builder->row = EVD_LIST_APPEND(builder->arena, builder->table->rows);
-    *builder->row = (struct evd_manuscript_row){0};
     return builder->row;
 }
 
@@ -447,7 +443,6 @@ void evd_builder_table_note(struct evd_builder *builder) {
     assert(builder->table != NULL);
     end_runs(builder);
     struct evd_manuscript_footnote *note = EVD_LIST_APPEND(builder->arena, builder->table->footnotes);
-    *note = (struct evd_manuscript_footnote){0};
     builder->runs = RUNS_OF(note->runs);
 }
 

@@ -16,7 +16,7 @@ static size_t count_criteria(const struct evd_methods *methods) {
     return count;
 }
 
-bool evd_methods_have_criteria(const struct evd_methods *methods) {
+static bool has_criteria(const struct evd_methods *methods) {
     return count_criteria(methods) > 0;
 }
 
@@ -101,8 +101,7 @@ void evd_methods_write_question(const struct evd_methods *methods, struct evd_bu
     add_element(words.elements[1], statements->comparator, builder);
     ask_for_scope(statements, builder);
     evd_prose_section(builder, 2, "criteria", "Eligibility criteria");
-    if (!evd_methods_have_criteria(methods))
-        evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "Add the eligibility criteria.");
+    if (!has_criteria(methods)) evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "Add the eligibility criteria.");
     add_criteria(methods, EVD_METHODS_MANUSCRIPT, builder);
     evd_builder_begin_supplement(builder);
     add_reasons(methods, builder);
@@ -118,7 +117,7 @@ void evd_methods_write_software(const char *version, bool has_analyses, struct e
 
 static void add_ending(const struct evd_methods *methods, struct evd_builder *builder) {
     const struct evd_text contact = methods->protocol->statements->author_contact;
-    bool lacks_criteria = !evd_methods_have_criteria(methods), lacks_contact = evd_prose_is_blank(contact);
+    bool lacks_criteria = !has_criteria(methods), lacks_contact = evd_prose_is_blank(contact);
     evd_builder_paragraph(builder);
     evd_methods_add_selection_gaps(methods, builder);
     evd_prose_sentence(builder, contact);

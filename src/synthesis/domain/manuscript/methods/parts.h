@@ -14,8 +14,6 @@ enum evd_methods_style { EVD_METHODS_MANUSCRIPT, EVD_METHODS_TEXT_FILE };
 void evd_methods_add_sources(const struct evd_methods *methods, enum evd_methods_style style,
                              struct evd_builder *builder);
 
-bool evd_methods_have_criteria(const struct evd_methods *methods);
-
 /** A paragraph for each step of screening. */
 void evd_methods_add_screenings(const struct evd_methods *methods, enum evd_methods_style style,
                                 struct evd_builder *builder);
