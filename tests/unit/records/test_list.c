@@ -39,6 +39,38 @@ START_TEST(a_list_keeps_its_elements_as_it_grows_and_finds_the_first_with_a_key)
 }
 END_TEST
 
+START_TEST(a_copy_has_zeroed_room_and_leaves_its_source_alone) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    const int source[] = {3, 5};
+    int *copy = EVD_ARRAY_COPY(&arena, source, 2, 1);
+    ck_assert_mem_eq(copy, ((int[]){3, 5, 0}), 3 * sizeof(int));
+    copy[0] = 7;
+    ck_assert_int_eq(source[0], 3);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(a_map_adds_a_missing_value_once) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    struct evd_uuid_map map = evd_uuid_map_of(&arena, 1);
+    ++*EVD_UUID_MAP_ENSURE(&map, id_of(1), int);
+    ck_assert_int_eq(*EVD_UUID_MAP_ENSURE(&map, id_of(1), int), 1);
+    ck_assert_int_eq(*EVD_UUID_MAP_ENSURE(&map, id_of(2), int), 0);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(equal_texts_have_the_same_order_and_count) {
+    struct evd_text texts[] = {EVD_TEXT("a"), EVD_TEXT("b"), EVD_TEXT("a"), EVD_TEXT("b")};
+    const struct evd_texts first = {texts, 2};
+    ck_assert(evd_texts_equal(first, (struct evd_texts){texts + 2, 2}));
+    ck_assert(!evd_texts_equal(first, (struct evd_texts){texts + 1, 2}));
+    ck_assert(!evd_texts_equal(first, (struct evd_texts){texts, 3}));
+}
+END_TEST
+
 START_TEST(texts_are_searched_sorted_and_joined) {
     struct evd_arena arena;
     evd_arena_init(&arena, EVD_MIB);
@@ -64,4 +96,5 @@ START_TEST(a_set_says_whether_a_key_is_new) {
 END_TEST
 
 EVD_TEST_MAIN("records: lists", a_list_keeps_its_elements_as_it_grows_and_finds_the_first_with_a_key,
-              texts_are_searched_sorted_and_joined, a_set_says_whether_a_key_is_new)
+              texts_are_searched_sorted_and_joined, a_set_says_whether_a_key_is_new, a_map_adds_a_missing_value_once,
+              a_copy_has_zeroed_room_and_leaves_its_source_alone, equal_texts_have_the_same_order_and_count)
