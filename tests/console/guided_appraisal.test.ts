@@ -10,7 +10,7 @@ import { FormTree, type Question } from '../../web/src/rules/tree.js';
 import { upload } from '../http/support/full_texts.js';
 import { body } from '../http/support/screening.js';
 import { editTool } from './appraisal.js';
-import { audit, click, question, sees } from './browser.js';
+import { asksBeforeClosing, audit, click, question, sees } from './browser.js';
 import { open, setUpStories, story } from './stories.js';
 import { trial } from './tables.js';
 import { SERVED } from './templates.js';
@@ -151,6 +151,7 @@ story('a reviewer quotes a passage before she judges, and follows the team’s o
   await page.locator('.pdf-marks > .sought').first().waitFor();
   await click(passages, 'Quote');
   await sees(page, 'Judge this domain, or its quotes are not saved.');
+  assert.equal(await asksBeforeClosing(page), true);
   await audit(page, 'guided-appraisal');
   const judge = (at: number, name: string) => page.getByRole('radio', { name, exact: true }).nth(at).check();
   for (const [at, name] of ['High', 'Low', 'Low', 'Low'].entries()) await judge(at, name);

@@ -36,7 +36,11 @@ export function ItemGuide({ node, editor: { form } }: NodeProps) {
   });
   const setQuotes = (quotes: Quote[]) =>
     answer ? form.change(place, answer.value, answer.notes, quotes) : setWaiting(quotes);
-  const reminder = waiting.length > 0 && <p class="caution">Judge this domain, or its quotes are not saved.</p>;
+  const reminder = waiting.length > 0 && (
+    <p class="caution" data-unsaved>
+      Judge this domain, or its quotes are not saved.
+    </p>
+  );
   if (state === 'closed' || tips.length + terms.length === 0) return reminder && <div class="guide">{reminder}</div>;
   const tool = [...form.tree.questions.values()].find((each) => each.tool && each.toolId === question.toolId)?.tool;
   return (
