@@ -204,6 +204,22 @@ test('changes are calculated with the stated correlation, for both arms or for n
   assert.equal(mixed.rows[1]!.estimate, '-6');
 });
 
+test('the sources of a change’s SD name no time that is not stated', async () => {
+  const times = { Baseline: [mean(40, 10), mean(41, 10)], 'Not specified': [mean(30, 12), mean(36, 12)] };
+  const changes = {
+    outcome: { outcome: 'Change', score: 'change' },
+    times: { 'Not specified': [mean(-10), mean(-5)] },
+  };
+  const review = await extracted(trialOf([{ times }, changes]));
+  const conversions = { changeCorrelation: '0.5' };
+  const { rows } = await analysed(review, { score: 'change', times: ['Not specified'], conversions });
+  const finals = rows[0]!.sources.filter(({ result }) => result === 'Pain, Not specified');
+  assert.deepEqual(
+    finals.map(({ shownAs }) => shownAs),
+    ['Pain', 'Pain'],
+  );
+});
+
 test('studies that lack their baselines are one finding', async () => {
   const trialWithout = () => trialOf([{ times: { '8 weeks': [mean(30, 12), mean(36, 12)] } }]);
   const review = await extracted(trialWithout(), trialWithout());

@@ -197,7 +197,9 @@ static struct evd_obstacle settle(struct evd_candidates eligible, struct evd_can
             /* Only a person can tell that two subgroups share nobody. */
             if (each->is_selected && rival->is_selected &&
                 !evd_names_are_disjoint(each->first->subgroup, rival->first->subgroup))
-                obstacle.detail = EVD_TEXT("One of the chosen results includes the participants of another.");
+                obstacle = (struct evd_obstacle){
+                    .subjects = evd_checklist_fact(EVD_TEXT("nestedChoice")),
+                    .detail = EVD_TEXT("One of the chosen results includes the participants of another.")};
         }
         if (has_rival) options->items[options->count++] = each;
         each->is_selected |= !has_rival;

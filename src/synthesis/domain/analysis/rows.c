@@ -211,12 +211,14 @@ static void add_source(struct evd_analysis_row *view, const struct evd_candidate
     const char *side = member->side == EVD_SIDE_INTERVENTION ? "intervention" : "comparator";
     const struct evd_text timed = evd_names_join(result->outcome.name, ", ", result->time.name, arena);
     const bool is_own = result == member->result;
-    *EVD_LIST_APPEND(arena, view->sources) = (struct evd_analysis_source){
-        .part = evd_text_from(result->type == EVD_RESULT_ESTIMATE ? "effect" : side),
-        .arm = result->arm == NULL ? ((struct evd_text){0}) : result->arm->name.name,
-        .result = is_own ? of->label : timed,
-        .shown_as = is_own ? evd_names_join(of->shown_as, "", of->label_end, arena) : timed,
-        .numbers = {result->numbers, result->number_count}};
+    *EVD_LIST_APPEND(arena, view->sources) =
+        (struct evd_analysis_source){.part = evd_text_from(result->type == EVD_RESULT_ESTIMATE ? "effect" : side),
+                                     .arm = result->arm == NULL ? ((struct evd_text){0}) : result->arm->name.name,
+                                     .result = is_own ? of->label : timed,
+                                     .shown_as = is_own ? evd_names_join(of->shown_as, "", of->label_end, arena)
+                                                 : evd_time_is_unstated(result->time.name) ? result->outcome.name
+                                                                                           : timed,
+                                     .numbers = {result->numbers, result->number_count}};
 }
 
 static struct evd_analysis_row view_of(const struct evd_meta_row *row, const struct source *source,

@@ -199,7 +199,8 @@ static bool have_other_results(const struct evd_grade_conclusion *before, const 
 static bool times_differ(const struct evd_grade_conclusion *earlier, const struct evd_grade_conclusion *later,
                          struct evd_arena *arena) {
     const struct evd_text before = earlier->time, after = later->time;
-    if (before.size_bytes == 0 || after.size_bytes == 0) return false;
+    /* Equal words need no last time, which is only guessed for a version of 0.8.0 or earlier. */
+    if (before.size_bytes == 0 || after.size_bytes == 0 || evd_text_equal(before, after)) return false;
     const struct evd_meta_time was = evd_meta_time_of(evd_conclusion_last_time(earlier, arena)),
                                is = evd_meta_time_of(evd_conclusion_last_time(later, arena));
     if (was.has_days && is.has_days) {

@@ -42,6 +42,10 @@ START_TEST(another_time_or_subgroup_is_a_change_and_another_label_is_not) {
     weeks.ratings.items[0].conclusion->last_time = EVD_TEXT("12 weeks");
     months.ratings.items[0].conclusion->last_time = EVD_TEXT("12 months");
     ck_assert_str_eq(changed_part(weeks, months), "time");
+    /* A version of 0.8.0 has no last time, and its text ends in another one. */
+    const struct evd_version_summary present = benefit_at("1 year or 4 to 6 weeks", "");
+    present.ratings.items[0].conclusion->last_time = EVD_TEXT("1 year");
+    ck_assert_str_eq(changed_part(benefit_at("1 year or 4 to 6 weeks", ""), present), "");
     ck_assert_str_eq(changed_part(benefit_at("", ""), benefit_at("", "Women")), "subgroup");
     ck_assert_str_eq(changed_part(benefit_at("", "Females"), benefit_at("", "Women")), "");
     evd_arena_done(&arena);
