@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/array.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
 #include "synthesis/domain/results/vocabulary.h"
 #include "vocabulary.inc"
 
@@ -124,18 +125,6 @@ bool evd_time_is_unstated(struct evd_text name) {
 struct evd_text evd_time_with_effect(struct evd_text time, size_t number, struct evd_arena *arena) {
     return time.size_bytes == 0 ? evd_text_print(arena, "Effect %zu", number)
                                 : evd_text_print(arena, EVD_TEXT_FMT ", effect %zu", EVD_TEXT_ARG(time), number);
-}
-
-struct evd_text evd_time_without_effect(struct evd_text time) {
-    const struct evd_text ending = EVD_TEXT(", effect ");
-    struct evd_text rest = time;
-    while (rest.size_bytes > 0 && rest.bytes[rest.size_bytes - 1] >= '0' && rest.bytes[rest.size_bytes - 1] <= '9')
-        rest.size_bytes--;
-    if (rest.size_bytes == time.size_bytes) return time;
-    if (evd_text_equal(rest, EVD_TEXT("Effect "))) return EVD_TEXT("");
-    if (rest.size_bytes <= ending.size_bytes) return time;
-    rest.size_bytes -= ending.size_bytes;
-    return evd_text_equal((struct evd_text){rest.bytes + rest.size_bytes, ending.size_bytes}, ending) ? rest : time;
 }
 
 struct evd_text evd_baseline_for(struct evd_text time, struct evd_arena *arena) {

@@ -5,6 +5,7 @@
 #include "evidenced/base/printable.h"
 #include "evidenced/domain/fold.h"
 #include "evidenced/domain/forms/answer.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
 #include "evidenced/synthesis/domain/results/characteristics.h"
 #include "evidenced/synthesis/domain/wording/name_list.h"
 

@@ -96,3 +96,46 @@ struct evd_text evd_imported_title_of(const struct evd_glossary_entry *entry, st
     }
     return name;
 }
+
+/* What precedes `lead` and a number at the end, or else the whole name. */
+static struct evd_text without_numbered(struct evd_text name, struct evd_text lead) {
+    struct evd_text start = name;
+    while (start.size_bytes > 0 && start.bytes[start.size_bytes - 1] >= '0' && start.bytes[start.size_bytes - 1] <= '9')
+        start.size_bytes--;
+    const bool is_numbered = start.size_bytes < name.size_bytes && evd_text_ends_with(start, lead);
+    return is_numbered ? ((struct evd_text){name.bytes, start.size_bytes - lead.size_bytes}) : name;
+}
+
+static struct evd_text or_whole(struct evd_text start, struct evd_text name) {
+    return start.size_bytes > 0 ? start : name;
+}
+
+struct evd_text evd_time_without_effect(struct evd_text time) {
+    if (time.size_bytes > 0 && without_numbered(time, EVD_TEXT("Effect ")).size_bytes == 0) return EVD_TEXT("");
+    return or_whole(without_numbered(time, EVD_TEXT(", effect ")), time);
+}
+
+struct evd_text evd_arm_name_of_copy(struct evd_text name) {
+    return or_whole(without_numbered(name, EVD_TEXT(" #")), name);
+}
+
+struct evd_text evd_arm_name_without_number(struct evd_text name, uint64_t most) {
+    while (evd_has_final_mark(name, ")")) {
+        size_t start = name.size_bytes - 1;
+        uint64_t number;
+        while (start > 0 && name.bytes[start - 1] >= '0' && name.bytes[start - 1] <= '9')
+            start--;
+        if (start <= 2 || memcmp(name.bytes + start - 2, " (", 2) != 0 ||
+            !evd_text_to_u64((struct evd_text){name.bytes + start, name.size_bytes - 1 - start}, &number) ||
+            number > most)
+            break;
+        name.size_bytes = start - 2;
+    }
+    return name;
+}
+
+bool evd_answer_may_be_joined(struct evd_text answer) {
+    for (size_t i = 0; i + 1 < answer.size_bytes; i++)
+        if (answer.bytes[i] == ';' && answer.bytes[i + 1] == ' ') return true;
+    return false;
+}

@@ -6,6 +6,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
 #include "evidenced/synthesis/domain/manuscript/meta_correlated.h"
 #include "evidenced/synthesis/domain/manuscript/meta_sentences.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"

@@ -162,12 +162,6 @@ static void check_baseline(const struct search *search, const struct evd_study_d
 
 /* Descriptions. */
 
-static bool is_joined(struct evd_text value) {
-    for (size_t i = 0; i + 1 < value.size_bytes; i++)
-        if (value.bytes[i] == ';' && value.bytes[i + 1] == ' ') return true;
-    return false;
-}
-
 static bool is_used(const struct evd_analysis_definition *definition, struct evd_text question) {
     return evd_text_equal(definition->subgroup_question, question) ||
            evd_texts_contain(definition->moderators, question) ||
@@ -190,9 +184,9 @@ static void check_joined_descriptions(const struct search *search, const struct 
     for (size_t i = 0; !form->has_result_moderators && treated > 1 && i < form->moderator_count; i++) {
         const struct evd_moderator_question *question = &form->moderators[i];
         struct evd_text value = evd_trait_at(study->traits, i).name;
-        for (size_t at = 0; at < study->arm_count && !is_joined(value); at++)
+        for (size_t at = 0; at < study->arm_count && !evd_answer_may_be_joined(value); at++)
             value = evd_trait_at(study->arms[at].traits, i).name;
-        if (is_joined(value) && (has_numbered_time || is_used(search->rules->definition, question->id)))
+        if (evd_answer_may_be_joined(value) && (has_numbered_time || is_used(search->rules->definition, question->id)))
             add(search, study->id, "joinedDescription",
                 both(evd_checklist_fact(question->id), evd_checklist_fact(value)),
                 evd_text_print(search->arena,

@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/wording/name_list.h"
 
 #include "evidenced/synthesis/domain/analysis/plan.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 
 enum { MOST_NAMES = 12 };
@@ -12,29 +13,6 @@ void evd_name_list_add(struct evd_name_list *names, struct evd_text name, struct
     const char *shown = evd_meta_name(name, "", arena);
     if (++names->count <= MOST_NAMES)
         names->listed = names->count == 1 ? shown : evd_text_print(arena, "%s; %s", names->listed, shown).bytes;
-}
-
-struct evd_text evd_arm_name_of_copy(struct evd_text name) {
-    size_t end = name.size_bytes;
-    while (end > 0 && name.bytes[end - 1] >= '0' && name.bytes[end - 1] <= '9')
-        end--;
-    if (end > 2 && end < name.size_bytes && memcmp(name.bytes + end - 2, " #", 2) == 0) name.size_bytes = end - 2;
-    return name;
-}
-
-struct evd_text evd_arm_name_without_number(struct evd_text name, uint64_t most) {
-    while (evd_has_final_mark(name, ")")) {
-        size_t start = name.size_bytes - 1;
-        uint64_t number;
-        while (start > 0 && name.bytes[start - 1] >= '0' && name.bytes[start - 1] <= '9')
-            start--;
-        if (start <= 2 || memcmp(name.bytes + start - 2, " (", 2) != 0 ||
-            !evd_text_to_u64((struct evd_text){name.bytes + start, name.size_bytes - 1 - start}, &number) ||
-            number > most)
-            break;
-        name.size_bytes = start - 2;
-    }
-    return name;
 }
 
 struct evd_text evd_arm_family(struct evd_text name) {

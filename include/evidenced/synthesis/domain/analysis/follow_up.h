@@ -34,9 +34,6 @@ bool evd_time_is_unstated(struct evd_text name);
 /** "12 weeks, effect 2", or "Effect 2" without a time. For a form that does not ask the number of an effect. */
 struct evd_text evd_time_with_effect(struct evd_text time, size_t number, struct evd_arena *arena);
 
-/** What a reader is told of such a time: "12 weeks", or nothing. Any other time stays as it is. */
-struct evd_text evd_time_without_effect(struct evd_text time);
-
 /** "Baseline (for 8 weeks)": the time of a baseline that belongs to the scores at just this time. */
 struct evd_text evd_baseline_for(struct evd_text time, struct evd_arena *arena);
 

@@ -40,6 +40,21 @@ struct evd_judged_subjects evd_judged_subjects_of(struct evd_text name, struct e
 /** The title that an outcome had in the imported file, or else its first name. `entry` is NULL for a typed outcome. */
 struct evd_text evd_imported_title_of(const struct evd_glossary_entry *entry, struct evd_text name);
 
+/** "12 weeks" for an import's "12 weeks, effect 2", and nothing for "Effect 2". Any other time stays as it is. */
+struct evd_text evd_time_without_effect(struct evd_text time);
+
+/** An arm's name without the " #2" by which a RevMan import tells its copies apart. Borrows. */
+struct evd_text evd_arm_name_of_copy(struct evd_text name);
+
+/**
+ * "Control" for "Control (2)" or "Control (1) (2)", as a sheet and its import number the arms of one study. A number
+ * above `most` may be a dose, and stays. Borrows.
+ */
+struct evd_text evd_arm_name_without_number(struct evd_text name, uint64_t most);
+
+/** Up to 0.8.0 an import joined the cells in which a study's rows differ, as in "Adults; Children". */
+bool evd_answer_may_be_joined(struct evd_text answer);
+
 struct evd_element_identity {
     evd_uuid key;     /* the same in later publications */
     evd_uuid outcome; /* that it is, in its own form; may be nil */

@@ -15,15 +15,6 @@ struct evd_name_list {
 /** Ignores an empty name, and another spelling of one that it has. */
 void evd_name_list_add(struct evd_name_list *names, struct evd_text name, struct evd_arena *arena);
 
-/** An arm's name without the " #2" by which a RevMan import tells its copies apart. Borrows. */
-struct evd_text evd_arm_name_of_copy(struct evd_text name);
-
-/**
- * "Control" for "Control (2)" or "Control (1) (2)", as a sheet and its import number the arms of one study. A number
- * above `most` may be a dose, and stays. Borrows.
- */
-struct evd_text evd_arm_name_without_number(struct evd_text name, uint64_t most);
-
 /** "Drug" for "Drug (males)" or "Drug (1) (2)": the name without the brackets at its end. Borrows. */
 struct evd_text evd_arm_family(struct evd_text name);
 

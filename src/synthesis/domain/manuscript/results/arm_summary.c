@@ -1,6 +1,7 @@
 #include "synthesis/domain/manuscript/results/arm_summary.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
 #include "evidenced/synthesis/domain/results/result.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/name_list.h"

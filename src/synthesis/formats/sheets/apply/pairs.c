@@ -1,6 +1,7 @@
 /* Results that belong together only by their rows: an arm and its control, or final scores and their baseline. */
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
 #include "synthesis/formats/sheets/apply/apply.h"
 
 /* The rows of one study that no slot tells apart, but for their arm. */
