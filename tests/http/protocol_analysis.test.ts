@@ -186,11 +186,22 @@ test('an analysis that was planned earlier names the two sides', async () => {
   assert.deepEqual([intervention, ...rows.map((row) => row.intervention!.events)], ['Gliflozins', '11', '2']);
 });
 
-test('the methods say that each study gave its longest follow-up', async () => {
-  const made = await Meanings.of(daemon, OUTCOMES, THREE);
+test('the methods say that each study gave its longest follow-up, unless a listed time comes first', async () => {
+  const made = await Meanings.of(daemon, OUTCOMES, THREE.slice(0, 2));
   await confirmed(made);
   assert.match(
     textOf(await manuscriptOf(made.review), 'synthesis'),
     /usable data for its comparison and outcome\. Where no time point was set, we took each study.s longest follow-up\./,
+  );
+
+  const listing = await Meanings.of(daemon, OUTCOMES, THREE);
+  const { analysis } = await confirmed(listing);
+  await listing.add([
+    trial('D', ['Dapagliflozin', 'Placebo'], deaths('End of treatment', 1, 2), deaths('5 years', 5, 9)),
+  ]);
+  assert.equal((await pooled(listing.review, analysis.id)).rows.at(-1)!.time, 'End of treatment');
+  assert.match(
+    textOf(await manuscriptOf(listing.review), 'synthesis'),
+    /longest follow-up, unless it reported a selected time/,
   );
 });

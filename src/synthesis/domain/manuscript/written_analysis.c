@@ -327,6 +327,7 @@ struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report
     written.is_restricted = report->restricted_to.size_bytes > 0;
     keep_exclusions(keeping, view, &out);
     written.takes_longest = takes_longest(view->analysis->definition);
+    written.lists_unplaced = written.takes_longest && view->analysis->definition->times.count > 0;
     written.has_time_point = !written.takes_longest && has_time_point(view->analysis->definition);
     written.omits_usable =
         written.excluded_count + written.unexplained_count > 0 || written.topics[EVD_META_RESTRICTION].count > 0;

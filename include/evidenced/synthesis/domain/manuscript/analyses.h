@@ -58,6 +58,7 @@ struct evd_written_analysis {
     size_t excluded_count, unexplained_count;
     bool has_time_point; /* its definition states one, or a window */
     bool takes_longest;  /* of each study's follow-ups, because its window has no limits */
+    bool lists_unplaced; /* with that: a study's result at such a time, as "End of treatment", comes first */
     size_t size_bytes;
     /* The caller's: */
     bool is_primary; /* the form ranks its outcome so */

@@ -116,7 +116,7 @@ static const char *entry_criteria(struct evd_written_analyses analyses, struct e
 /* Of the main analyses. A RevMan file has the studies of each analysis, but not the rule that chose them. */
 static void add_entry_rule(struct evd_written_analyses analyses, struct evd_builder *builder) {
     const size_t main_count = evd_analyses_count(analyses, EVD_MAIN_ANALYSES);
-    bool has_exceptions = false, takes_longest = false;
+    bool has_exceptions = false, takes_longest = false, lists_unplaced = false;
     if (analyses.are_imported) {
         evd_builder_gap(builder, EVD_PLACE_AUTHORS,
                         "Say how the studies of each analysis were chosen, and whether a main analysis has only some "
@@ -127,12 +127,14 @@ static void add_entry_rule(struct evd_written_analyses analyses, struct evd_buil
         if (!evd_analysis_is_among(&analyses.items[i], EVD_MAIN_ANALYSES)) continue;
         has_exceptions |= analyses.items[i].omits_usable;
         takes_longest |= analyses.items[i].takes_longest;
+        lists_unplaced |= analyses.items[i].lists_unplaced;
     }
     evd_builder_print(builder, "%s %sanalysis included the studies with usable data for its %s%s. ",
                       main_count == 1 ? "The" : "Each", main_count < analyses.count ? "main " : "",
                       entry_criteria(analyses, builder), has_exceptions ? ", with the exceptions stated below" : "");
     if (takes_longest)
-        evd_builder_print(builder, "Where no time point was set, we took each study's longest follow-up. ");
+        evd_builder_print(builder, "Where no time point was set, we took each study's longest follow-up%s. ",
+                          lists_unplaced ? ", unless it reported a selected time of unstated length" : "");
 }
 
 void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
