@@ -271,9 +271,10 @@ START_TEST(a_heading_takes_only_its_own_part_of_the_lead) {
     static const struct {
         struct evd_conclusion_heading heading;
         const char *sentence;
-    } cases[] = {{{TEXT("Death"), true}, "The intervention reduces the risk of death."},
-                 {{TEXT("Death"), false}, "Exercise versus Rest: " AGENT "reduces the risk of death."},
-                 {{TEXT("Dea"), true}, "Death: " AGENT "reduces the risk of death."}};
+    } cases[] = {
+        {{.outcome = TEXT("Death"), .has_sides = true}, "The intervention reduces the risk of death."},
+        {{.outcome = TEXT("Death"), .has_sides = false}, "Exercise versus Rest: " AGENT "reduces the risk of death."},
+        {{.outcome = TEXT("Dea"), .has_sides = true}, "Death: " AGENT "reduces the risk of death."}};
     const struct evd_evidence evidence =
         evd_evidence_of(&death, result_of(EVD_META_RR, 0.5, LOWER, "death"), test_arena());
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++)
