@@ -133,7 +133,7 @@ test('an import that would not fit alone is refused, and the next one runs', asy
     await settled(review);
     return body(review.admin.get(`${review.path}/operations/${id}`));
   };
-  const large = await importRows(Array.from({ length: 60_000 }, (_, i) => `Trial ${i},10.1000/${i},${i + 1}`));
+  const large = await importRows(Array.from({ length: 120_000 }, (_, i) => `Trial ${i},10.1000/${i},${i + 1}`));
   assert.deepEqual([large.status, large.refusal], ['refused', 'OutOfMemory']);
   assert.equal((await importRows(['A small one,,'])).status, 'succeeded');
 });
