@@ -160,7 +160,7 @@ story('a finding, a query and a change request name the outcome and the arm', as
   await body(review.admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
   const lead = await open(review.admin, `${project}/checks`),
     page = await open(ben, `${project}/queries/${ids}`);
-  await sees(lead, 'Events, Drug, Result, 1 year, Death: 61 is not in');
+  await sees(lead, 'Events, Drug, 1 year, Death: 61 is not in');
   await sees(page, 'Events (Death, 1 year, Drug): 61');
 
   await page.goto(`${daemon.api}/app/#${project}/extract/${ids}`);

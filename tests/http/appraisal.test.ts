@@ -350,6 +350,29 @@ test('tools wait for the activation, and the templates work without them', async
   assert.equal((await form(checklist({}, {}))).json.reason, 'notActivated');
 });
 
+test('an overall risk of bias that is milder than a domain is a finding, unless the tool rates something else', async () => {
+  const LEVELS = ['Low', 'someConcerns', 'Unclear', 'High'];
+  const item = (id: string, more: object) => ({ ...choice(id, undefined, ...LEVELS), ...more }) as Question;
+  const toolOf = (toolId: string, rates: string) => [
+    item(`${toolId}Item`, { toolId, measures: 'biasDomain', tool: { name: toolId, rates } }),
+    item(`${toolId}Overall`, { toolId, measures: 'biasOverall' }),
+  ];
+  const judged = ([robItem, robOverall]: string[]) =>
+    study(20, { robItem: robItem!, robOverall: robOverall!, fitItem: 'High', fitOverall: 'Low' });
+  const pairs = [
+    ['High', 'someConcerns'],
+    ['Unclear', 'someConcerns'],
+    ['Low', 'High'],
+  ];
+  const questions = [...RESULTS, ...toolOf('rob', 'bias'), ...toolOf('fit', 'applicability')];
+  const review = await reviewOf(daemon, pairs.map(judged), questions);
+  const { findings }: Schemas['ReviewChecks'] = await body(review.admin.get(`${review.path}/checks`));
+  assert.deepEqual(
+    findings.filter(({ kind }) => kind === 'mildOverall').map(({ detail, studies }) => [detail, studies[0]!.id]),
+    [['“Some concerns” overall, but “High” for “robItem”.', review.studies[0]]],
+  );
+});
+
 test('a cluster or crossover trial that RoB 2 judged without its further domain is a finding', async () => {
   const { tools }: Schemas['FormTemplates'] = await body(
     (await Review.ready(daemon, 1)).admin.get('/v1/form-templates'),

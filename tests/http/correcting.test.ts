@@ -106,4 +106,6 @@ test('the mark goes when the reviewer restores her answer, and a query marks the
   await body(made.review.admin.post(`${made.task}/queries`, { revision, message: 'Is this right?' }));
   assert.deepEqual(await made.effects(), ['31?', '32?', '33', '34']);
   assert.deepEqual(await made.findings(), ['goldQueried: Queried: mean, Drug, Result, 12 weeks, Pain.']);
+  const { findings } = await body(made.review.admin.get(`${made.review.path}/checks`));
+  assert.equal(findings.find(({ kind }: any) => kind === 'goldQueried').fact, 'Queried: mean, Drug, 12 weeks, Pain.');
 });

@@ -172,6 +172,7 @@ export const KINDS: Record<string, Kind> = {
   sameOutcomeName: { area: 'Forms', label: 'Two outcomes have one name', fix: adminPage('Rename one', 'forms') },
   splitAnalysis: { area: 'Outcomes', label: 'Outcomes, times or units may be the same', fix: grouping('outcomes') },
   missingDomain: { label: 'A domain of bias is missing', fix: adminPage('Add the tool', 'forms') },
+  mildOverall: { label: 'The overall risk of bias is too mild', fix: inComparison('Correct the judgement') },
   retracted: { label: 'The paper is retracted', fix: page('See its effect', 'retractions') },
   maybeRetracted: { label: 'The paper may be retracted', fix: page('Compare the records', 'retractions') },
   retractedDuplicate: { label: 'A duplicate is retracted', fix: onStudy('Open the study') },

@@ -1,5 +1,6 @@
 #include "synthesis/domain/checks/detail.h"
 
+#include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
 #include "synthesis/domain/results/arm_results.h"
 #include "synthesis/domain/results/reported.h"
@@ -15,14 +16,17 @@ void evd_detail_add(struct evd_buffer *list, struct evd_text part) {
 }
 
 void evd_detail_add_place(struct evd_buffer *list, const struct evd_elements *elements,
-                          const struct evd_element *element) {
+                          const struct evd_element *element, bool is_brief) {
     /* A result's row is known by the arm that it refers to. */
+    const size_t before = list->size_bytes;
     for (size_t i = 0; element->parent != NULL && i < element->answer_count; i++)
         if (element->answers[i].question->kind == EVD_QUESTION_REFERENCE &&
             element->answers[i].question->measure == EVD_MEASURE_ARM)
             evd_detail_add(list, evd_elements_answer_text(elements, &element->answers[i], list->arena));
+    if (is_brief && list->size_bytes > before) element = element->parent;
     for (; element != NULL; element = element->parent)
-        evd_detail_add(list, evd_element_entered_name(element));
+        if (!is_brief || !evd_time_is_unstated(evd_element_entered_name(element)))
+            evd_detail_add(list, evd_element_entered_name(element));
 }
 
 struct evd_text evd_detail_outcome(const struct evd_element *element) {

@@ -14,9 +14,12 @@ struct evd_text evd_detail_shortened(struct evd_text text, struct evd_arena *are
 /** Append a shortened part after a comma. An empty one adds nothing. */
 void evd_detail_add(struct evd_buffer *list, struct evd_text part);
 
-/** Append the parts that say where an element is, from the inside out: "Aspirin, 1 year, Death". */
+/**
+ * Append the parts that say where an element is, from the inside out: "Aspirin, 1 year, Death". A finding's `fact` is
+ * brief: it leaves out an unstated time, and the name of a row that its arm stands for.
+ */
 void evd_detail_add_place(struct evd_buffer *list, const struct evd_elements *elements,
-                          const struct evd_element *element);
+                          const struct evd_element *element, bool is_brief);
 
 /** The label of the outcome that the element is in. May be empty. */
 struct evd_text evd_detail_outcome(const struct evd_element *element);

@@ -28,7 +28,7 @@ static bool *find_covered(struct evd_items disputes, struct evd_arena *arena) {
     return is_covered;
 }
 
-static struct evd_text dispute_name(const struct evd_result_study *study, const struct evd_item *dispute,
+static struct evd_text dispute_name(const struct evd_result_study *study, const struct evd_item *dispute, bool is_brief,
                                     struct evd_arena *arena) {
     const struct evd_dataset *dataset = study->elements.dataset;
     const struct evd_element *element = evd_disputed_element(&study->elements, dispute);
@@ -38,13 +38,13 @@ static struct evd_text dispute_name(const struct evd_result_study *study, const 
     struct evd_buffer name;
     evd_buffer_init(&name, arena, EVD_DETAIL_PART_BYTES);
     evd_detail_add(&name, question == NULL ? dispute->question : question->label);
-    evd_detail_add_place(&name, &study->elements, element);
+    evd_detail_add_place(&name, &study->elements, element, is_brief);
     if (element->parent == NULL && outcome != NULL) evd_detail_add(&name, outcome->label);
     return evd_buffer_text(&name);
 }
 
 /* Such as "Events, Aspirin, 1 year, Death; Funding". It shows no value. */
-static struct evd_text dispute_names(const struct evd_result_study *study, struct evd_items disputes,
+static struct evd_text dispute_names(const struct evd_result_study *study, struct evd_items disputes, bool is_brief,
                                      struct evd_arena *arena) {
     const bool *is_covered = find_covered(disputes, arena);
     struct evd_texts names = {0};
@@ -52,7 +52,7 @@ static struct evd_text dispute_names(const struct evd_result_study *study, struc
     for (size_t i = 0; i < disputes.count; i++) {
         more += !is_covered[i] && names.count == MOST_NAMED_DISPUTES;
         if (is_covered[i] || more > 0) continue;
-        const struct evd_text name = dispute_name(study, &disputes.items[i], arena);
+        const struct evd_text name = dispute_name(study, &disputes.items[i], is_brief, arena);
         if (!evd_texts_contain(names, name)) *EVD_LIST_APPEND(arena, names) = name;
     }
     evd_texts_sort(names);
@@ -62,7 +62,8 @@ static struct evd_text dispute_names(const struct evd_result_study *study, struc
 
 /* Another correction or query is a new fact. The detail depends on what the caller may see. */
 static void note_doubt(const struct evd_form_checks *results, const struct evd_result_study *study,
-                       enum evd_checklist_kind kind, struct evd_items disputes, struct evd_text detail) {
+                       enum evd_checklist_kind kind, struct evd_items disputes, struct evd_text detail,
+                       struct evd_text fact) {
     const struct evd_form_summary *summary = evd_summary_find(evd_summary_of(study->study), study->gold->form);
     const struct evd_uuids queries = evd_task_find(study->study, study->gold->form)->queries;
     struct evd_checklist_case observed = {.kind = kind,
@@ -70,6 +71,7 @@ static void note_doubt(const struct evd_form_checks *results, const struct evd_r
                                           .study = study->labelled->id,
                                           .facts = study->gold->base.id,
                                           .detail = detail,
+                                          .fact = fact,
                                           .is_detail_by_role = true};
     if (disputes.count > 0)
         observed.outcome = evd_detail_outcome(evd_disputed_element(&study->elements, disputes.items));
@@ -81,12 +83,11 @@ static void note_doubt(const struct evd_form_checks *results, const struct evd_r
     evd_checklist_add(results->checks->checklist, observed);
 }
 
-void evd_check_disputes(const struct evd_form_checks *results, const struct evd_result_study *study) {
-    if (study->gold == NULL) return;
-    struct evd_arena *arena = results->checks->scratch;
+/* Empty if the final answers need no other look. */
+static struct evd_text why_outdated(const struct evd_result_study *study, bool is_brief, struct evd_arena *arena) {
     struct evd_text detail = EVD_TEXT("");
     if (study->differing.count > 0) {
-        const struct evd_text names = dispute_names(study, study->differing, arena);
+        const struct evd_text names = dispute_names(study, study->differing, is_brief, arena);
         detail = evd_text_print(arena, "A reviewer’s later answer differs: " EVD_TEXT_FMT ".", EVD_TEXT_ARG(names));
     }
     if (study->has_lost_reviewer)
@@ -95,9 +96,20 @@ void evd_check_disputes(const struct evd_form_checks *results, const struct evd_
     if (detail.size_bytes == 0 && study->gold_state.value == EVD_GOLD_OUTDATED &&
         !evd_task_awaits_additions(study->study, study->gold->form))
         detail = EVD_TEXT("An extraction or the form has changed since the study was finalised.");
-    if (detail.size_bytes > 0) note_doubt(results, study, EVD_CHECKLIST_GOLD_OUTDATED, study->differing, detail);
+    return detail;
+}
+
+void evd_check_disputes(const struct evd_form_checks *results, const struct evd_result_study *study) {
+    if (study->gold == NULL) return;
+    struct evd_arena *arena = results->checks->scratch;
+    const struct evd_text why = why_outdated(study, false, arena);
+    if (why.size_bytes > 0)
+        note_doubt(results, study, EVD_CHECKLIST_GOLD_OUTDATED, study->differing, why,
+                   why_outdated(study, true, arena));
     if (study->queried.count == 0) return;
-    const struct evd_text names = dispute_names(study, study->queried, arena);
+    const struct evd_text names = dispute_names(study, study->queried, false, arena),
+                          brief = dispute_names(study, study->queried, true, arena);
     note_doubt(results, study, EVD_CHECKLIST_GOLD_QUERIED, study->queried,
-               evd_text_print(arena, "Queried: " EVD_TEXT_FMT ".", EVD_TEXT_ARG(names)));
+               evd_text_print(arena, "Queried: " EVD_TEXT_FMT ".", EVD_TEXT_ARG(names)),
+               evd_text_print(arena, "Queried: " EVD_TEXT_FMT ".", EVD_TEXT_ARG(brief)));
 }

@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/domain/checks/gold.h"
 
+#include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/forms/measure.h"
 #include "evidenced/domain/reconciliation/correction.h"
@@ -92,7 +93,7 @@ static void add_unless_quoted(struct evd_buffer *list, struct evd_quotes quotes,
 static void check_quotes(const struct evd_form_checks *results, const struct evd_result_study *study,
                          const struct evd_element *element, const struct evd_dataset_answer *answer) {
     const struct evd_annotation_revision *revision = answer->revision;
-    struct evd_buffer missing, detail;
+    struct evd_buffer missing, told[2]; /* in full, and briefly */
     struct evd_quotes quotes = EVD_QUOTES(revision->quotes);
     if (quotes.count == 0) return;
     evd_buffer_init(&missing, results->checks->scratch, EVD_DETAIL_PART_BYTES);
@@ -107,18 +108,21 @@ static void check_quotes(const struct evd_form_checks *results, const struct evd
         add_unless_quoted(&missing, quotes, evd_point_error(point));
     }
     if (missing.size_bytes == 0) return;
-    evd_buffer_init(&detail, results->checks->scratch, EVD_KIB);
-    evd_detail_add(&detail, answer->question->label);
-    evd_detail_add_place(&detail, &study->elements, element);
     struct evd_text numbers = evd_detail_shortened(evd_buffer_text(&missing), results->checks->scratch),
                     quote = evd_detail_shortened(revision->quotes.items[0].text, results->checks->scratch);
-    evd_buffer_print(&detail, ": " EVD_TEXT_FMT " is not in “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(numbers),
-                     EVD_TEXT_ARG(quote));
+    for (size_t i = 0; i < EVD_COUNT_OF(told); i++) {
+        evd_buffer_init(&told[i], results->checks->scratch, EVD_KIB);
+        evd_detail_add(&told[i], answer->question->label);
+        evd_detail_add_place(&told[i], &study->elements, element, i == 1);
+        evd_buffer_print(&told[i], ": " EVD_TEXT_FMT " is not in “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(numbers),
+                         EVD_TEXT_ARG(quote));
+    }
     struct evd_checklist_case observed = {
         .kind = EVD_CHECKLIST_NOT_IN_QUOTE,
         .subjects = evd_checklist_fact(answer->question->id),
         .facts = evd_checklist_fact(evd_dataset_value_text(&revision->value, results->checks->scratch)),
-        .detail = evd_buffer_text(&detail),
+        .detail = evd_buffer_text(&told[0]),
+        .fact = evd_buffer_text(&told[1]),
         .outcome = evd_detail_outcome(element),
         .old_facts = facts_of(revision)};
     if (element->identity != NULL) evd_checklist_add_id(&observed.subjects, element->identity->key);
@@ -325,6 +329,7 @@ static void check_alone(const struct evd_form_checks *results, const struct evd_
     for (size_t i = 0; i < study->effects.effect_count; i++)
         check_overlap(results, study, &study->effects.effects[i]);
     evd_check_variants(results->checks, results->form, study);
+    evd_check_overall_bias(results->checks, results->form, study);
     size_t count = evd_result_study_omissions(study, results->checks->scratch, &omissions);
     for (size_t i = 0; i < count; i++)
         note_omission(results, study, &omissions[i]);

@@ -1,6 +1,7 @@
 #include "synthesis/domain/checks/variants.h"
 
 #include "evidenced/synthesis/domain/appraisal/shipped.h"
+#include "synthesis/domain/checks/detail.h"
 
 /* The nearest answer to the form's question on the design. May be empty. */
 static struct evd_text design_of(const struct evd_element *element) {
@@ -40,5 +41,43 @@ void evd_check_variants(struct evd_checks *checks, const struct evd_result_form 
                                                                          .subjects = evd_checklist_fact(variant->id),
                                                                          .detail = detail});
         return;
+    }
+}
+
+/* Judgements of one level differ only by the tool's words. 0: no risk is stated. As in the console's overall-bias.ts.
+ */
+static const int levels[EVD_JUDGEMENTS] = {
+    [EVD_JUDGEMENT_LOW] = 1,      [EVD_JUDGEMENT_SOME_CONCERNS] = 2,  [EVD_JUDGEMENT_UNCLEAR] = 2,
+    [EVD_JUDGEMENT_MODERATE] = 2, [EVD_JUDGEMENT_NO_INFORMATION] = 2, [EVD_JUDGEMENT_HIGH] = 3,
+    [EVD_JUDGEMENT_SERIOUS] = 3,  [EVD_JUDGEMENT_CRITICAL] = 4};
+
+void evd_check_overall_bias(struct evd_checks *checks, const struct evd_result_form *form,
+                            const struct evd_result_study *study) {
+    for (const struct evd_bias_row *row = study->bias_rows; row < study->bias_rows + study->bias_count; row++) {
+        const struct evd_bias_tool *tool = &form->bias.tools[row->tool];
+        if (!tool->has_overall || tool->has_cut_offs || !evd_bias_has_domains(tool)) continue;
+        const size_t overall = tool->count - 1;
+        size_t worst = overall;
+        for (size_t i = 0; i < overall; i++)
+            if (levels[row->judgements[i]] > levels[row->judgements[worst]]) worst = i;
+        if (worst == overall || levels[row->judgements[overall]] == 0) continue;
+        const struct evd_element *element = &study->elements.items[row->element];
+        const struct evd_text mild = evd_bias_cell(row, overall), severe = evd_bias_cell(row, worst),
+                              domain = evd_detail_shortened(tool->columns[worst]->label, checks->scratch);
+        struct evd_checklist_case observed = {
+            .kind = EVD_CHECKLIST_MILD_OVERALL,
+            .form = form->id,
+            .study = study->labelled->id,
+            .subjects = evd_checklist_fact(tool->columns[overall]->id),
+            .outcome = evd_detail_outcome(element),
+            .detail = evd_text_print(checks->scratch,
+                                     EVD_TEXT_FMT "%s“" EVD_TEXT_FMT "” overall, but “" EVD_TEXT_FMT
+                                                  "” for “" EVD_TEXT_FMT "”.",
+                                     EVD_TEXT_ARG(row->name), row->name.size_bytes > 0 ? ": " : "", EVD_TEXT_ARG(mild),
+                                     EVD_TEXT_ARG(severe), EVD_TEXT_ARG(domain))};
+        if (element->identity != NULL) evd_checklist_add_id(&observed.subjects, element->identity->key);
+        evd_checklist_add_number(&observed.facts, "overall", levels[row->judgements[overall]]);
+        evd_checklist_add_number(&observed.facts, "worst", levels[row->judgements[worst]]);
+        evd_checklist_add(checks->checklist, observed);
     }
 }

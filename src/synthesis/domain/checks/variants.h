@@ -1,4 +1,4 @@
-/* Trials whose design has a domain of bias that their tool lacks. Pure. */
+/* A study's risk of bias: a domain that its design needs and its tool lacks, and an overall that is too mild. Pure. */
 #ifndef SYNTHESIS_DOMAIN_CHECKS_VARIANTS_H
 #define SYNTHESIS_DOMAIN_CHECKS_VARIANTS_H
 
@@ -7,5 +7,8 @@
 
 void evd_check_variants(struct evd_checks *checks, const struct evd_result_form *form,
                         const struct evd_result_study *study);
+
+void evd_check_overall_bias(struct evd_checks *checks, const struct evd_result_form *form,
+                            const struct evd_result_study *study);
 
 #endif
