@@ -25,6 +25,17 @@ const textsIn = (...pages: string[]) => sentencesOf(pages).map(({ text }) => tex
 const ranked = (terms: string[], ...pages: string[]) =>
   rankPassages(sentencesOf(pages), terms).map(({ sentence }) => sentence.text);
 
+test('a running header or footer is no part of a sentence, on left and right pages', () => {
+  const texts = ['One', 'Two', 'Three', 'Four'].map((word) => `${word} goes on to the next page`);
+  const footer = (at: number) => (at % 2 ? `Trials 2022, ${at}` : `${at} Trials 2022`);
+  const pages = texts.map((text, at) => `Page ${at + 1} of 4Lee et al. BMC\n${text}\n${footer(at)}`);
+  assert.deepEqual(textsIn(...pages), texts);
+  assert.deepEqual(
+    sentencesOf(pages).map(({ page, start, end }) => pages[page - 1]!.slice(start, end)),
+    texts,
+  );
+});
+
 test('a sentence ends at its full stop or its reference numbers, but not at an abbreviation or a decimal point', () => {
   assert.deepEqual(textsIn('As Lee et al. Showed, it was 2.5 mg (Fig. 2).12,13 Then it\nfell. 12 died.'), [
     'As Lee et al. Showed, it was 2.5 mg (Fig. 2).12,13',
@@ -149,12 +160,16 @@ story('a reviewer quotes a passage before she judges, and follows the team’s o
   await passages.getByRole('button', { name: /^p\. 2 .*sealed envelopes/ }).click();
   await page.locator('[data-page-number="2"] .pdf-marks.shown > div').first().waitFor();
   await page.locator('.pdf-marks > .sought').first().waitFor();
-  await click(passages, 'Quote');
+  assert.equal(await passages.locator('button[tabindex="0"]').count(), 1);
+  await passages.getByRole('button').first().press('ArrowRight');
+  await page.keyboard.press('Enter');
   await sees(page, 'Judge this domain, or its quotes are not saved.');
   assert.equal(await asksBeforeClosing(page), true);
   await audit(page, 'guided-appraisal');
   const judge = (at: number, name: string) => page.getByRole('radio', { name, exact: true }).nth(at).check();
-  for (const [at, name] of ['High', 'Low', 'Low', 'Low'].entries()) await judge(at, name);
+  await judge(0, 'High');
+  for (const key of Array(3).fill(['Enter', 'Space']).flat()) await page.keyboard.press(key);
+  assert.equal(await page.getByRole('radio', { name: 'Low', checked: true }).count(), 3);
   await click(question(page, 'Choice of the reported result'), 'More judgements');
   await judge(0, 'Not applicable');
   await sees(page, 'The worst domain suggests “High”.');

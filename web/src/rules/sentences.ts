@@ -25,6 +25,8 @@ const BROKEN_WORD = /(\p{L}+) ?[-\u00ad\u2010]\n(\p{Ll}+)/gu;
 const SHORT_LINE = 36;
 /** A table or a flow chart has no full stops, so it is cut between lines. */
 const MAX_LENGTH = 600;
+/** Headers and footers are among a page's first and last lines. */
+const EDGE_LINES = 4;
 
 const spelt = (text: string) =>
   text.replace(/([ﬁﬂ]) (?=\p{Ll})/gu, '$1').replace(/[\ufb00-\ufb06]/g, (ligature) => ligature.normalize('NFKC'));
@@ -64,19 +66,47 @@ function cutsIn(text: string): number[] {
   return [...cuts, text.length];
 }
 
+/** Page numbers differ, and left and right pages may order the same words differently. */
+const wordsOf = (line: string) => (line.match(/\p{L}+/gu) ?? []).sort().join(' ');
+
+/** Blanks the running headers and footers: lines at a page's edge that repeat on many pages. Offsets stay. */
+function withoutRunningLines(pages: string[]): string[] {
+  const lines = pages.map((page) => page.split('\n'));
+  const isAtEdge = (at: number, { length }: string[]) => at < EDGE_LINES || at >= length - EDGE_LINES;
+  const counts = new Map<string, number>();
+  for (const page of lines)
+    for (const words of new Set(page.filter((_, at) => isAtEdge(at, page)).map(wordsOf)))
+      counts.set(words, (counts.get(words) ?? 0) + 1);
+  // Left and right pages may each have their own, and the first page none.
+  const least = Math.max(3, Math.floor((pages.length - 1) / 2));
+  const isRunning = (words: string) => words !== '' && counts.get(words)! >= least;
+  return lines.map((page) =>
+    page
+      .map((line, at) => (isAtEdge(at, page) && isRunning(wordsOf(line)) ? ' '.repeat(line.length) : line))
+      .join('\n'),
+  );
+}
+
 /** `pages` have a line feed after each line. A sentence over two pages is two sentences, as a quote is on one page. */
 export function sentencesOf(pages: string[]): Sentence[] {
   const joined = wordJoiner(pages);
   const sentences: Sentence[] = [];
   let part: Part = 'front';
-  for (const [index, stored] of pages.entries()) {
+  for (const [index, stored] of withoutRunningLines(pages).entries()) {
     const cuts = cutsIn(stored);
     for (const [at, end] of cuts.entries()) {
       const piece = stored.slice(cuts[at - 1] ?? 0, end).trimStart();
       const text = joined(piece).trim();
       const named = partNamed(text);
       if (named) part = named;
-      else if (text) sentences.push({ page: index + 1, start: end - piece.length, end, part, text });
+      else if (text)
+        sentences.push({
+          page: index + 1,
+          start: end - piece.length,
+          end: end - piece.length + piece.trimEnd().length,
+          part,
+          text,
+        });
     }
   }
   return sentences;

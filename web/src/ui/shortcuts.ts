@@ -30,7 +30,9 @@ function schedule(run: () => void, ms: number) {
 
 const keystrokes = new Keystrokes(schedule, announceTyping);
 const notice = Object.assign(document.createElement('p'), { className: 'note warn', role: 'alert' });
-notice.style.cssText = 'position: fixed; inset: auto 1rem 1rem auto; z-index: 10; width: auto; pointer-events: none';
+// Over the header, because a page's main buttons are at the bottom.
+notice.style.cssText =
+  'position: fixed; inset: 0.25rem 1rem auto auto; margin: 0; z-index: 10; width: auto; pointer-events: none';
 let stopNoticeTimer: (() => void) | undefined;
 
 function announce(text: string): void {

@@ -17,6 +17,19 @@ function keepInPlace(domain: Element): void {
   });
 }
 
+/** Enter on a judgement goes to the next domain's judgement. */
+function moveOn(event: KeyboardEvent): void {
+  if (event.key !== 'Enter' || event.ctrlKey || event.metaKey || !(event.target as Element).matches('[type=radio]'))
+    return;
+  const domains = [...document.querySelectorAll('.domain')];
+  const next = domains[domains.indexOf(event.currentTarget as Element) + 1];
+  const judgement =
+    next?.querySelector<HTMLElement>('input:checked') ?? next?.querySelector<HTMLElement>('input, select');
+  if (!judgement) return;
+  event.preventDefault();
+  judgement.focus();
+}
+
 type Props = {
   nodes: Node[];
   editor: Editor;
@@ -61,6 +74,7 @@ export function Domain({ nodes, editor, startsOpen }: Props) {
       {judgement.heading && judgement.path.length === 0 && <SectionHeading node={judgement} editor={editor} />}
       <div
         ref={root}
+        onKeyDown={moveOn}
         class={`domain ${isOverall ? 'overall' : ''} ${isCurrent ? 'current' : ''} ${showsAll ? 'unfolded' : ''}`}
       >
         <DomainContext.Provider value={state}>{blocks}</DomainContext.Provider>

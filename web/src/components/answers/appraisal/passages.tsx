@@ -22,6 +22,17 @@ function matcherOf(terms: string[]): Matcher {
   return (text) => find(text).map((span) => ({ ...span, kind: 'sought' }));
 }
 
+/** The list is one tab stop. Each row has two buttons, so the arrow keys move by these many. */
+const STEPS: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -2, ArrowDown: 2 };
+
+function moveByArrow(event: KeyboardEvent): void {
+  const step = STEPS[event.key];
+  if (!step || event.altKey) return;
+  event.preventDefault();
+  const buttons = [...(event.currentTarget as Element).querySelectorAll('button')];
+  buttons[buttons.indexOf(event.target as HTMLButtonElement) + step]?.focus();
+}
+
 export function Passages({ terms, underlines, quotes, onChange }: Props) {
   const { view, sha256 } = useOpenPdf().pdf ?? {};
   useLoad(async () => view?.readProse(), [view]);
@@ -30,6 +41,7 @@ export function Passages({ terms, underlines, quotes, onChange }: Props) {
   const matcher = useMemo(() => matcherOf(terms), [terms]);
   useEffect(() => (underlines ? view?.underline(matcher) : undefined), [view, matcher, underlines]);
   const [showsMore, setShowsMore] = useState(false);
+  const [focused, setFocused] = useState(0);
   const { error, run } = useAction();
   if (!view || !sha256) return <small>Passages appear here when a PDF is open.</small>;
   if (!prose) return <small>Looking for passages…</small>;
@@ -57,10 +69,14 @@ export function Passages({ terms, underlines, quotes, onChange }: Props) {
     );
   }
 
+  const shown = ranked.slice(0, showsMore ? MORE_SHOWN : FIRST_SHOWN);
+  const stop = focused < 2 * shown.length ? focused : 0;
+  const roving = (at: number) => ({ tabIndex: at === stop ? 0 : -1, onFocus: () => setFocused(at) });
+
   return (
     <>
-      <ul class="passages" aria-label="Passages">
-        {ranked.slice(0, showsMore ? MORE_SHOWN : FIRST_SHOWN).map((passage) => {
+      <ul class="passages" aria-label="Passages" onKeyDown={moveByArrow}>
+        {shown.map((passage, row) => {
           const { sentence } = passage;
           const isQuoted = Boolean(quoteOf(sentence));
           return (
@@ -69,6 +85,7 @@ export function Passages({ terms, underlines, quotes, onChange }: Props) {
                 type="button"
                 class="quiet"
                 title={sentence.text}
+                {...roving(2 * row)}
                 onClick={() => showPassage(passageOf(sentence))}
               >
                 <b>p. {sentence.page}</b>{' '}
@@ -76,7 +93,13 @@ export function Passages({ terms, underlines, quotes, onChange }: Props) {
                   <Highlighted text={previewOf(passage)} matcher={matcher} />
                 </span>
               </button>
-              <button type="button" class="quiet" aria-pressed={isQuoted} onClick={() => toggle(sentence)}>
+              <button
+                type="button"
+                class="quiet"
+                aria-pressed={isQuoted}
+                {...roving(2 * row + 1)}
+                onClick={() => toggle(sentence)}
+              >
                 <Icon name={isQuoted ? 'check' : 'plus'} />
                 {isQuoted ? 'Quoted' : 'Quote'}
               </button>
