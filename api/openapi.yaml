@@ -42955,6 +42955,15 @@ components:
           maxLength: 2
           x-max-bytes: 2
           description: The label of the caller's own answers.
+        stableOrder:
+          type: array
+          maxItems: 702
+          items:
+            type: string
+            maxLength: 2
+            x-max-bytes: 2
+          description: The candidates' labels, in an order that stays when their answers change, and that does not tell who they
+            are.
         rows:
           type: array
           maxItems: 30000

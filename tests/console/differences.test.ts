@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { COPY_NOTE } from '../../web/src/components/answers/table/arm-size.js';
 import { Differences } from '../../web/src/pages/conflicts/differences.js';
 import { suggestPairs } from '../../web/src/pages/conflicts/resolution-pairs.js';
+import { withPublishedOutcomes } from '../../web/src/rules/additions.js';
 
 const QUESTIONS: any[] = [
   { id: 'outcome', label: 'Outcomes', kind: 'unit', measures: 'outcome' },
@@ -37,6 +38,61 @@ test('pairing two outcomes carries over to their other time points, where there 
   ]);
   assert.deepEqual(alsoPaired('A Pain 4', 'B VAS 8', 'A Pain 8', 'B VAS 4'), []);
   assert.deepEqual(alsoPaired('A Pain 4', 'B VAS 4', 'A Pain 8', 'B VAS 8', 'B VAS 8 again'), []);
+});
+
+/** Each reviewer has one arm with one result for the listed outcome, which was "Death" when they entered it. */
+function armsWith(...results: [events: number, n: number][]) {
+  const questions: any[] = [
+    { id: 'arm', kind: 'unit', measures: 'arm' },
+    { id: 'outcome', kind: 'unit', unit: 'arm', measures: 'outcome' },
+    {
+      id: 'listed',
+      kind: 'choice',
+      unit: 'outcome',
+      measures: 'listedOutcome',
+      options: [{ id: 'd', label: 'Death', outcome: {} }],
+    },
+    { id: 'time', kind: 'unit', unit: 'outcome', measures: 'time' },
+    { id: 'events', kind: 'integer', unit: 'time', measures: 'events' },
+    { id: 'n', kind: 'integer', unit: 'time', measures: 'participants' },
+  ];
+  const rows: any[] = results.flatMap(([events, n], at) => {
+    const candidate = 'AB'[at]!;
+    const path = ['arm', 'outcome', 'time'].map((question) => ({ question, element: question + candidate }));
+    const answers = { arm: `Arm ${candidate}`, outcome: 'Death', listed: 'd', time: 'Not specified', events, n };
+    return Object.entries(answers).map(([question, value], nth) => ({
+      question,
+      path: path.slice(0, [1, 2, 2, 3, 3, 3][nth]),
+      values: [{ candidate, value }],
+    }));
+  });
+  return { questions, rows, arms: rows.filter(({ question }) => question === 'arm').map((row) => [row]) };
+}
+
+test('a pairing shows numbers as papers print them, and says that they match only if all do', () => {
+  for (const n of [101, 110]) {
+    const { questions, rows, arms } = armsWith([9, 101], [9, n]);
+    const differences = new Differences(questions, rows, 2);
+    assert.deepEqual(differences.numbersOf(arms[1]!, 'B'), [{ label: 'Death', numbers: `9 of ${n}` }]);
+    assert.equal(differences.haveSameNumbers(arms), n === 101);
+  }
+});
+
+test('a comparison on an earlier form version shows the current name of a listed outcome', () => {
+  const { questions, rows } = armsWith([9, 101]);
+  const published = JSON.parse(JSON.stringify(questions).replace('Death', 'Mortality'));
+  assert.equal(
+    new Differences(withPublishedOutcomes(questions, published), rows, 1).titleOf(rows[1]),
+    'Mortality: Death',
+  );
+});
+
+test('the letters that a third person sees follow the stable order, and not the labels', () => {
+  const differences = new Differences([], [], 2, { order: ['B', 'A'] });
+  assert.deepEqual(
+    differences.candidates.map((label) => `${label} ${differences.who(label)}`),
+    ['B Reviewer A', 'A Reviewer B'],
+  );
 });
 
 test('equal numbers of participants suggest that two arms are one, but not two outcomes', () => {

@@ -189,6 +189,20 @@ test('a shared answer that is corrected in another form outdates gold, from then
   assert.equal(await exported(), 'current');
 });
 
+test('the stable order keeps each reviewer’s position while corrections swap the labels', async () => {
+  const trial = await Trial.extracted(daemon, [{ total: 40 }, { total: 100 }]);
+  const [labels, positions] = [new Set<string>(), new Set<number>()];
+  for (let total = 101; total < 140 && labels.size < 2; total++) {
+    await trial.enter(1, { total });
+    const { rows, stableOrder } = await body(trial.review.admin.get(`${trial.path}/task`));
+    const { candidate } = rows[0]!.values.find(({ value }: any) => value === total);
+    labels.add(candidate);
+    positions.add(stableOrder!.indexOf(candidate));
+    assert.deepEqual([...stableOrder!].sort(), ['A', 'B']);
+  }
+  assert.deepEqual([labels.size, positions.size], [2, 1]);
+});
+
 test('only a reconciler who extracted the study is told whose the candidates are', async () => {
   const trial = await Trial.extracted(daemon, [{ total: 40 }]),
     { review } = trial;

@@ -281,6 +281,7 @@ types:
       inputsChanged: "The candidates changed after they were pinned. Start again to see them."
       candidates: "How many there are."
       ownCandidate: "The label of the caller's own answers."
+      stableOrder: "The candidates' labels, in an order that stays when their answers change, and that does not tell who they are."
       names: "Present only with `ownCandidate`. An author without a name is left out."
       rows: "By path, then in the form's order. Changed rows that no candidate answers come last."
       saved: "The last saved resolution. Unless a draft continues it, it is carried over to these candidates. It then also offers the final answers to additions that none of them was asked for, even if nothing was saved yet."

@@ -24,6 +24,7 @@ struct comparing {
     struct evd_based_resolution based;          /* the caller's choices for the candidates that are shown */
     struct evd_shared_corrections *corrections; /* by candidate */
     const struct evd_person **authors; /* by candidate. NULL for a third person, who judges without knowing them */
+    evd_uuid *ranks;                   /* by candidate: what `stableOrder` sorts by */
     struct evd_comparison comparison;
     struct evd_outcome outcome;
 };
@@ -38,6 +39,28 @@ static void read_corrections(struct evd_call *call, struct comparing *state) {
         EVD_WANT(call, FORM_SESSION, evd_study_session_id(state->study, call->ids.form, author), &session);
         evd_reader_fetch(call);
         if (session != NULL) state->corrections[i] = evd_shared_corrections_read(call, &reader, state->study, session);
+    }
+}
+
+/*
+ * Labels follow the answers, so a correction can swap them. A session's first version stays. Its id comes from its
+ * author's command, so unlike the session's id, a third person cannot compute it from the list of members.
+ */
+static void read_ranks(struct evd_call *call, struct comparing *state) {
+    const struct evd_comparison *comparison = &state->comparison;
+    state->ranks = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, comparison->candidate_count);
+    evd_reader_fetch(call); /* a scan allows no pending read */
+    for (size_t i = 0; i < comparison->candidate_count; i++) {
+        const struct evd_value session = {
+            .kind = EVD_VALUE_UUID,
+            .uuid = evd_study_session_id(state->study, call->ids.form, comparison->candidates[i].author)};
+        const struct evd_scan scan = {
+            .index = EVD_INDEX_versions_of_session, .equal = &session, .equal_count = 1, .limit = 1};
+        const struct evd_form_session_version **first;
+        size_t count;
+        evd_reader_scan(call, &scan, &first, &count);
+        evd_reader_fetch(call);
+        if (count > 0) state->ranks[i] = evd_made_id("candidateRank", comparison->task, first[0]->base.id, 0);
     }
 }
 
@@ -106,6 +129,7 @@ static void comparison_read(struct evd_call *call) {
         call, (struct evd_resolution_source){.study = state->study, .form = state->form, .draft = state->draft}, shown);
     evd_resolution_refresh(&state->based, evd_call_arena(call));
     evd_compare_pruned(&state->comparison, &state->based.resolution, evd_call_arena(call));
+    read_ranks(call, state);
     want_authors(call, state);
     read_corrections(call, state);
     if (!has_seen_inputs(state, task))
@@ -191,6 +215,20 @@ static void show_rows(const struct comparing *state, struct evd_comparison_view 
             show_correction(comparison, &comparison->candidates[i], &state->corrections[i].items[at], view);
 }
 
+static struct evd_texts stable_order(const struct comparing *state, struct evd_arena *arena) {
+    const size_t count = state->comparison.candidate_count;
+    struct evd_texts labels = {EVD_NEW_ARRAY(arena, struct evd_text, count), count};
+    for (size_t i = 0; i < count; i++) {
+        size_t position = 0;
+        for (size_t other = 0; other < count; other++) {
+            const int order = evd_uuid_compare(state->ranks[other], state->ranks[i]);
+            position += order < 0 || (order == 0 && other < i);
+        }
+        labels.items[position] = state->comparison.candidates[i].label;
+    }
+    return labels;
+}
+
 static void show_names(const struct comparing *state, struct evd_comparison_view *view, struct evd_arena *arena) {
     for (size_t i = 0; state->authors != NULL && i < state->comparison.candidate_count; i++) {
         if (state->authors[i] == NULL || state->authors[i]->name.size_bytes == 0) continue;
@@ -235,6 +273,7 @@ static void comparison_derive(struct evd_call *call) {
     if (state->refused_autosave != NULL) view.refused_autosave = state->refused_autosave->resolution;
     show_rows(state, &view, evd_call_arena(call));
     show_names(state, &view, evd_call_arena(call));
+    view.stable_order = stable_order(state, evd_call_arena(call));
     evd_call_receipt(call, &evd_type_comparison_view, &view);
 }
 

@@ -54,7 +54,7 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
     url = page.url().split('?')[0]!,
     actions = await countActions(page);
   const publish = () => submit(page, 'Finalise').then(() => sees(page, 'No extractions are waiting'));
-  await sees(page.locator('.difference.pairing', { hasText: 'ASA' }), '12.1 | 3.4 | 40');
+  await sees(page.locator('.difference.pairing', { hasText: 'ASA' }), '12.1 (3.4), n = 40');
   await audit(page, 'table-pairing');
   await click(page, 'Pair them all');
   await sees(page, 'No differences left');

@@ -33,7 +33,7 @@ function* urls(ids: Record<string, string>): Generator<[name: string, url: strin
 
 /** Ids, aliases, times, stamps, digests and the order of candidates differ between any two projects. */
 const varying =
-  /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|R-[0-9a-f]{8}|[0-9a-f]{32,}|\d{17,}|\d{4}-\d\d-\d\dT[\d:.]+Z|"ownCandidate":"\w"/g;
+  /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|R-[0-9a-f]{8}|[0-9a-f]{32,}|\d{17,}|\d{4}-\d\d-\d\dT[\d:.]+Z|"ownCandidate":"\w"|"stableOrder":\[.*?\]/g;
 
 /** Values are sorted, because ids order some lists. */
 export const comparable = (text: string) =>

@@ -60,10 +60,10 @@ export function describeAdditions({ questions, reconditioned, outcomes }: Additi
 export const requiringOnly = (questions: Question[], additions: Additions): Question[] =>
   questions.map((each) => (each.unit || additions.questions.includes(each) ? each : { ...each, required: false }));
 
-/** The published list's units and subgroups apply to every version, so a form on an earlier one shows them too. */
+/** The published list's names, units and subgroups apply to every version, so a form on an earlier one shows them too. */
 export function withPublishedOutcomes(questions: Question[], published: Question[]): Question[] {
-  const latest = new Map(outcomesOf(published).map(({ id, outcome }) => [id, outcome]));
-  const updated = (option: Option) => ({ ...option, outcome: latest.get(option.id) ?? option.outcome });
+  const latest = new Map(outcomesOf(published).map(({ id, label, outcome }) => [id, { label, outcome }]));
+  const updated = (option: Option) => ({ ...option, ...latest.get(option.id) });
   return questions.map((each) => (isList(each) ? { ...each, options: each.options?.map(updated) } : each));
 }
 

@@ -239,18 +239,22 @@ export class FormTree {
   }
 
   /** "Overall survival: OS". A study keeps its own name for an outcome when the review renames it. */
-  #withListedName(name: string, path: Path): string {
+  withListedName(name: string, path: Path): string {
     const list = this.inside(path.at(-1)!.question).find(({ measures }) => measures === 'listedOutcome');
     const chosen = list && this.answerAt({ question: list.id, path })?.value;
     const listed = list?.options?.find(({ id, outcome }) => outcome && id === chosen)?.label;
     return listed && !name.toLowerCase().includes(listed.toLowerCase()) ? `${listed}: ${name}` : name;
   }
 
+  /** The names on a path as they are shown, where an outcome has its current name on the review's list. */
+  titlesOn(path: Path): string[] {
+    return this.namesOn(path).map((name, depth) => name && this.withListedName(name, path.slice(0, depth + 1)));
+  }
+
   /** "Death, 1 year, Aspirin": the instances that an answer lies in. */
   placeName(place: Place): string {
     const path = (place.path ?? []).filter(({ question }) => question !== place.question);
-    return this.namesOn(path)
-      .map((name, depth) => this.#withListedName(name, path.slice(0, depth + 1)))
+    return this.titlesOn(path)
       .filter((name) => name && name !== NO_TIME)
       .join(', ');
   }

@@ -94,7 +94,7 @@ function entriesOf(tree: FormTree, node: Node, gaps: Gap[], undecided: Undecided
       const judging = new Set(withDescendants(domains.flat()).map(({ question }) => question.id));
       const part = (isAppraisal: boolean) => ({
         ...own,
-        label: outcome.name,
+        label: outcome.title ?? outcome.name,
         outcome: outcome.name,
         ...statusAt(
           withDescendants(children).filter(({ question }) => judging.has(question.id) === isAppraisal),

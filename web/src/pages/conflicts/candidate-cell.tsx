@@ -1,4 +1,5 @@
 // One person's answer in a difference, as the button that makes it the final one.
+import { splitSize } from '../../components/answers/table/arm-size';
 import { Icon } from '../../ui/icon';
 import { firstRow, groupOf } from './difference-list';
 import type { DifferenceProps } from './difference-row';
@@ -27,6 +28,7 @@ export function CandidateCell({ difference, view, settling, isCurrent, candidate
   const isTaken = !isOpen && differences.isTaken(row, candidate, form.tree);
   const lines = isInstance && isOpen && given ? differences.numbersOf(group, candidate) : [];
   const shownLines = isCurrent ? lines : lines.slice(0, 1);
+  const { size, note } = splitSize(given?.notes);
   const hasKey = isCurrent && column < MOST_KEYS;
   return (
     <button
@@ -50,7 +52,8 @@ export function CandidateCell({ difference, view, settling, isCurrent, candidate
       {given?.correctedTo !== undefined && (
         <small>now {differences.describe(row, given.correctedTo)} in another form</small>
       )}
-      {given?.notes && (isCurrent || !isInstance) && <small class="noted">Note: {given.notes}</small>}
+      {size && (isCurrent || !isInstance) && <small>{size}</small>}
+      {note && (isCurrent || !isInstance) && <small class="noted">Note: {note}</small>}
       {shownLines.map(({ label, numbers }) => (
         <small class="numbers" title={label}>
           {isCurrent && label && <span>{label}: </span>}

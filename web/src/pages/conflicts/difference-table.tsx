@@ -67,7 +67,13 @@ export function DifferenceTable({ view, settling, wasRefused }: Props) {
       {pairings.length > 1 && (
         <div class="row difference-heading">
           <p class="grow">
-            <b>{count(pairings.length, 'pairing')}</b> <small>Their numbers match. Click the name to keep</small>
+            <b>{count(pairings.length, 'pairing')}</b>{' '}
+            <small>
+              {pairings.every(({ groups }) => differences.haveSameNumbers(groups))
+                ? 'Their numbers match'
+                : 'Some of their numbers differ'}
+              . Click the name to keep
+            </small>
           </p>
           <Button action={action} onClick={pairAll}>
             Pair them all

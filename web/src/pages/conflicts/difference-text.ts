@@ -11,7 +11,7 @@ export function headingOf(difference: Difference, { differences, form }: Reconci
   const row = firstRow(difference);
   const { label: question, measures = '' } = form.tree.questions.get(row.question)!;
   // Instances go by the names that were chosen for them.
-  const names = form.tree.namesOn(row.path ?? []).filter((name) => name && name !== NO_TIME);
+  const names = form.tree.titlesOn(row.path ?? []).filter((name) => name && name !== NO_TIME);
   if (difference.kind === 'answer' || difference.kind === 'wording') {
     const shared = differences.sharedBy(difference.groups[0]!, form.tree) ?? names;
     const [title = question, ...rest] = shared;
@@ -23,7 +23,7 @@ export function headingOf(difference: Difference, { differences, form }: Reconci
   const inside =
     difference.groups[0]!.length > 1
       ? []
-      : form.tree.namesOn(row.path!.slice(0, -1)).filter((name) => name && name !== NO_TIME);
+      : form.tree.titlesOn(row.path!.slice(0, -1)).filter((name) => name && name !== NO_TIME);
   const detail = [...inside, ...(noun ? [] : [question])].join(' · ');
   if (difference.kind === 'unmatched') return { label, title: `Extra ${noun ?? 'entry'}`, detail };
   return { label, title: `Same ${noun ?? 'entry'}${difference.kind === 'pairing' ? '?' : ''}`, detail };

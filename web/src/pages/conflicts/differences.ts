@@ -2,7 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { resultsOf } from '../../components/answers/outcomes/by-outcome';
 import { joined } from '../../components/answers/outcomes/outcome';
-import { judgesBias } from '../../rules/outcome-table';
+import { judgesBias, NO_TIME } from '../../rules/outcome-table';
 import { compareTimes } from '../../rules/time-order';
 import { isCopy } from '../../components/answers/table/arm-size';
 import { isNumeric, NOT_REPORTED } from '../../components/answers/table/cells';
@@ -38,8 +38,8 @@ function editOf(row: Row, candidate: string): Edit {
   return { question: row.question, path: row.path, value, notes, quotes };
 }
 
-/** What the daemon tells somebody who extracted the study. A third person has none of it. */
-type People = { own?: string; isOwnImported?: boolean; names?: Schemas['CandidateName'][] };
+/** What the daemon tells somebody who extracted the study. A third person has only the `order`. */
+type People = { own?: string; isOwnImported?: boolean; names?: Schemas['CandidateName'][]; order?: string[] };
 
 /** Two numbers that a paper prints together, and what stands between and after them. */
 const PRINTED_PAIRS: [Question['measures'], Question['measures'], string, string][] = [
@@ -60,6 +60,8 @@ export class Differences {
   readonly #byNode: Map<string, Row[]>;
   readonly #byKey: Map<string, Row>;
   readonly #numbers: Answer[];
+  /** The daemon's labels follow the answers, so the letters that are shown come from this. */
+  readonly #order: string[];
   readonly #people: Map<string, string>;
   readonly #names = new Map<Row, string[]>();
 
@@ -67,12 +69,13 @@ export class Differences {
     questions: Question[],
     readonly rows: Row[],
     count: number,
-    { own, isOwnImported = false, names = [] }: People = {},
+    { own, isOwnImported = false, names = [], order }: People = {},
   ) {
     this.own = own;
     this.isOwnImported = isOwnImported;
     this.#people = new Map(names.map(({ candidate, name }) => [candidate, name]));
-    this.candidates = Array.from({ length: count }, (_, index) => candidateLabel(index)).sort(
+    this.#order = order ?? Array.from({ length: count }, (_, index) => candidateLabel(index));
+    this.candidates = [...this.#order].sort(
       (a, b) =>
         Number(b === own) - Number(a === own) || compareNames(this.#people.get(a) ?? '', this.#people.get(b) ?? ''),
     );
@@ -99,23 +102,30 @@ export class Differences {
 
   who(candidate: string): string {
     if (candidate === this.own) return this.isOwnImported ? 'Imported' : 'You';
-    return this.#people.get(candidate) ?? (this.#isPair ? 'Partner' : `Reviewer ${candidate}`);
+    return this.#people.get(candidate) ?? (this.#isPair ? 'Partner' : `Reviewer ${this.#letterOf(candidate)}`);
   }
 
   whose(candidate: string): string {
     if (candidate === this.own) return this.isOwnImported ? 'the imported' : 'your';
-    return `${this.#people.get(candidate) ?? (this.#isPair ? 'your partner' : `reviewer ${candidate}`)}’s`;
+    return `${this.#people.get(candidate) ?? (this.#isPair ? 'your partner' : `reviewer ${this.#letterOf(candidate)}`)}’s`;
   }
 
   /** Begins with the letter that stands for the candidate. */
   initialOf(candidate: string): string {
-    return this.#people.get(candidate) ?? (candidate === this.own || this.#isPair ? this.who(candidate) : candidate);
+    return (
+      this.#people.get(candidate) ??
+      (candidate === this.own || this.#isPair ? this.who(candidate) : this.#letterOf(candidate))
+    );
   }
 
   /** For a row without a difference. */
   agreementText({ values, notAsked = [] }: Row): string {
     const names = new Intl.ListFormat('en-GB').format(notAsked.map((candidate) => this.who(candidate)));
     return (values.length > 1 ? 'Reviewers agree' : 'From the only reviewer') + (names && `. Not asked: ${names}`);
+  }
+
+  #letterOf(candidate: string): string {
+    return candidateLabel(this.#order.indexOf(candidate));
   }
 
   get #isPair(): boolean {
@@ -226,7 +236,7 @@ export class Differences {
   /** An instance's name, with what tells it from its namesakes. */
   titleOf(row: Row): string {
     const isInTime = this.#measureOf(row.path!.at(-2)?.question) === 'time';
-    return joined(...this.namesOf(row).slice(isInTime ? -2 : -1));
+    return joined(...this.#all.titlesOn(row.path!).slice(isInTime ? -2 : -1));
   }
 
   /** The row of the instance that this row is directly inside. */
@@ -285,16 +295,29 @@ export class Differences {
   /** A reviewer's numbers for these instances, one line for each result. */
   numbersOf(instances: Row[], candidate: string): { label: string; numbers: string }[] {
     const owners = instances.flatMap((row) => [row, ...this.#resultsOf(row)]);
-    const known = instances.map((row) => this.#all.namesOn(row.path!).at(-1));
+    const known = instances.map((row) => this.#all.titlesOn(row.path!).at(-1));
     const below = this.#numbers.filter((answer) => owners.some((owner) => isBelow(answer, owner)));
     return [...groupBy(below, ({ path }) => JSON.stringify(path)).values()]
       .map((answers) => ({
-        names: this.#all.namesOn(answers[0]!.path!).filter((name) => !known.includes(name)),
-        numbers: answers.flatMap((answer) => this.textOf(this.#byKey.get(keyOf(answer))!, candidate) ?? []).join(' | '),
+        names: this.#all.titlesOn(answers[0]!.path!).filter((name) => name !== NO_TIME && !known.includes(name)),
+        numbers: this.#asPrinted(
+          answers.map((answer) => this.#byKey.get(keyOf(answer))!),
+          candidate,
+        ),
       }))
       .filter(({ numbers }) => numbers)
       .sort((a, b) => a.names.map((name, at) => compareTimes(name, b.names[at] ?? '')).find(Boolean) ?? 0)
       .map(({ names, numbers }) => ({ label: joined(...names), numbers }));
+  }
+
+  /** Whether everybody in a pairing has the same numbers. Labels are not compared, as their names may differ too. */
+  haveSameNumbers(groups: Row[][]): boolean {
+    const told = groups.flatMap((group) =>
+      group[0]!.values.map(({ candidate }) =>
+        JSON.stringify(this.numbersOf(group, candidate).map(({ numbers }) => numbers)),
+      ),
+    );
+    return new Set(told).size === 1;
   }
 
   /** The edits that take a reviewer's answer in `row`, and in the rows that follow from it. */
@@ -356,6 +379,27 @@ export class Differences {
     );
   }
 
+  /** "5 of 99", or "12.1 (3.4), n = 40". A number without such a partner has its label. */
+  #asPrinted(rows: Row[], candidate: string): string {
+    const rest = rows.filter((row) => this.textOf(row, candidate) !== undefined);
+    const given = (measure: Question['measures']) =>
+      rest.find((row) => this.#measureOf(row.question) === measure && givenBy(row, candidate));
+    const parts: string[] = [];
+    for (let row = rest.shift(); row; row = rest.shift()) {
+      const { label, measures } = this.#all.questions.get(row.question)!;
+      const [, second, between, end] = PRINTED_PAIRS.find(([first, other]) => first === measures && given(other)) ?? [];
+      const partner = second && givenBy(row, candidate) && given(second);
+      const text = this.textOf(row, candidate);
+      if (partner) rest.splice(rest.indexOf(partner), 1);
+      parts.push(
+        partner
+          ? `${text}${between}${this.textOf(partner, candidate)}${end}`
+          : `${measures === 'participants' ? 'n' : label} = ${text}`,
+      );
+    }
+    return parts.join(', ');
+  }
+
   #followers(row: Row, candidate: string, open: Set<string>): Row[] {
     if (!elementOf(row)) return [this.listSettledBy(row) ?? []].flat();
     const pending = this.rows.filter((other) => other !== row && !other.changed && open.has(keyOf(other)));
@@ -382,7 +426,8 @@ export class Differences {
   #outcomeOf({ path = [] }: Row, tree = this.#all): string {
     const depth = path.findIndex(({ question }) => this.#measureOf(question) === 'outcome');
     const at = path.slice(0, depth < 0 ? undefined : depth + 1);
-    return String((at[0] && tree.answerAt({ question: at.at(-1)!.question, path: at }))?.value ?? '');
+    const name = String((at[0] && tree.answerAt({ question: at.at(-1)!.question, path: at }))?.value ?? '');
+    return name && tree.withListedName(name, at);
   }
 
   #resultsOf(row: Row): Row[] {

@@ -26,7 +26,7 @@ type Page = Pick<Reconciling, 'action' | 'realign'> & {
 
 export function useComparison(opened: Opened, { action, realign, finalKeys }: Page) {
   const { autosave, questions, isOwnImported } = opened;
-  const { rows, candidates, ownCandidate, names } = opened.comparison;
+  const { rows, candidates, ownCandidate, stableOrder, names } = opened.comparison;
   const form = useForm(questions, {
     read: () => finalAnswers(rows, autosave.resolution),
     write: (...change) => autosave.set(amend(autosave.resolution, ...change)),
@@ -37,7 +37,7 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
     },
   });
   const differences = useMemo(
-    () => new Differences(questions, rows, candidates, { own: ownCandidate, isOwnImported, names }),
+    () => new Differences(questions, rows, candidates, { own: ownCandidate, isOwnImported, names, order: stableOrder }),
     [rows],
   );
   const suggestions = useMemo(() => suggestPairs(rows, questions), [rows]);

@@ -48,8 +48,8 @@ export function OutcomeAppraisal({ outcomes, editor }: { outcomes: Outcome[]; ed
                 aria-pressed={outcome === current.outcome}
                 onClick={() => choose(outcome)}
               >
-                {outcome.name || 'Unnamed'} · {domains.filter(([judgement]) => judgement!.answer).length} of{' '}
-                {domains.length}
+                {outcome.title ?? (outcome.name || 'Unnamed')} ·{' '}
+                {domains.filter(([judgement]) => judgement!.answer).length} of {domains.length}
               </button>
             ))}
           </div>
@@ -59,14 +59,14 @@ export function OutcomeAppraisal({ outcomes, editor }: { outcomes: Outcome[]; ed
         ({ outcome, domains }, at) =>
           (showsAll || outcome === current.outcome) && (
             <div key={outcome.key} class="outcome-bias" role="group" aria-label={`${outcome.name}: risk of bias`}>
-              {showsAll && <p class="outcome-name">{outcome.name}</p>}
+              {showsAll && <p class="outcome-name">{outcome.title ?? outcome.name}</p>}
               {at > 0 && !showsAll && (
                 <button
                   type="button"
                   class="quiet"
                   onClick={() => form.apply(copiedBias(domains, all[at - 1]!.outcome.fields))}
                 >
-                  Copy missing judgements from “{all[at - 1]!.outcome.name}”
+                  Copy missing judgements from “{all[at - 1]!.outcome.title ?? all[at - 1]!.outcome.name}”
                 </button>
               )}
               {domains.map((nodes, position) => (

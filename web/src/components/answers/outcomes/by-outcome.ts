@@ -235,6 +235,7 @@ function outcomeOf(tree: FormTree, { answer, children }: Instance, { needsAttent
   return {
     key: keyOf(answer),
     name,
+    title: tree.withListedName(name, answer.path!),
     listed,
     instances: [answer],
     fields: children.filter(

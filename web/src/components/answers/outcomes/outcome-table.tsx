@@ -86,7 +86,7 @@ export function OutcomeTable({ outcome, taken, editor, onPerRow, onSubgroups }: 
     <div class="outcome" role="group" aria-label={label}>
       <div class="outcome-name">
         {listed || readOnly ? (
-          <strong>{label}</strong>
+          <strong>{outcome.title ?? label}</strong>
         ) : (
           <NameInput label="Outcome" value={name} taken={taken} onCommit={rename} />
         )}

@@ -19,6 +19,8 @@ export type TimePoint = {
 export type Outcome = {
   key: string;
   name: string;
+  /** What headings show, if it may have another name on the review's list. */
+  title?: string;
   /** Its entry in the review's list of outcomes. */
   listed?: NonNullable<Question['options']>[number];
   instances: Answer[];

@@ -43,6 +43,14 @@ export const withoutCopyNote = (notes: Edit['notes']): string | null =>
     .filter((line) => line !== COPY_NOTE)
     .join('\n') || null;
 
+/** An arm's note, with the line for its n apart. */
+export const splitSize = (notes: Edit['notes']) => ({
+  size: linesOf(notes).filter(isSizeLine).join(', '),
+  note: linesOf(notes)
+    .filter((line) => !isSizeLine(line))
+    .join('\n'),
+});
+
 /** False if the results have no n, or the form has its own question for an arm's. */
 export const hasArmSizes = (tree: FormTree, arms: Question): boolean =>
   !tree.inside(arms.id).some(isSize) &&
@@ -58,9 +66,7 @@ export function armSize(tree: FormTree, { question, path }: Place): Answer | und
     question: ARM_SIZE.id,
     path,
     value: /^\d+$/.test(text) ? Number(text) : text,
-    notes: linesOf(notes)
-      .filter((each) => !isSizeLine(each))
-      .join('\n'),
+    notes: splitSize(notes).note,
     quotes,
   };
 }
