@@ -16,6 +16,7 @@ for (const seed of seeds(2))
     const dismissed = await renaming.takeDismissing(...renaming.steps());
     assert.ok(dismissed.has('leftOut'));
     await renaming.assertComplete();
+    await renaming.take(...renaming.renameWhileCorrecting());
   });
 
 test('a version knows a removed outcome whose label another outcome had in between', async () => {

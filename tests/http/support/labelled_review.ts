@@ -201,27 +201,65 @@ export class LabelledReview {
     );
   }
 
-  private async edit(study: number, changesOf: (answers: Answer[]) => object): Promise<void> {
+  private async edit(
+    study: number,
+    changesOf: (answers: Answer[]) => object,
+    reviewers = this.reviewers,
+  ): Promise<void> {
     const path = this.review.session(this.review.studies[study]);
-    for (const reviewer of this.reviewers) {
+    for (const reviewer of reviewers) {
       const { versionId, answers } = await body(reviewer.get(path));
       const bases = { baseVersion: versionId, formVersion: this.formVersion };
       await body(reviewer.post(`${path}/complete`, { ...this.review.body({}, bases), ...changesOf(answers) }));
     }
   }
 
-  /** Both reviewers replace these values of a question. */
-  correct(study: number, id: string, values: Record<string, string | number>): Promise<void> {
-    return this.edit(study, (answers) => ({
-      answers: answers
-        .filter(({ question, value }) => question === id && String(value) in values)
-        .map(({ question, path, value, revision }) => ({
-          question,
-          path,
-          value: values[String(value)],
-          baseRevision: revision,
-        })),
-    }));
+  /** The reviewers replace these values of a question. */
+  correct(
+    study: number,
+    id: string,
+    values: Record<string, string | number>,
+    reviewers = this.reviewers,
+  ): Promise<void> {
+    return this.edit(
+      study,
+      (answers) => ({
+        answers: answers
+          .filter(({ question, value }) => question === id && String(value) in values)
+          .map(({ question, path, value, revision }) => ({
+            question,
+            path,
+            value: values[String(value)],
+            baseRevision: revision,
+          })),
+      }),
+      reviewers,
+    );
+  }
+
+  /** One reviewer corrects the treated arm's events and perhaps its name. The lead pairs the arms, and takes his answers. */
+  async correctAlone(study: number, [from, to]: [number, number], name?: string): Promise<void> {
+    const { admin, studies } = this.review;
+    const arms = this.arms[study]!;
+    const { treated } = arms.extracted;
+    await this.correct(study, 'events', { [from]: to }, this.reviewers.slice(1));
+    if (name) await this.correct(study, 'arm', { [treated]: name }, this.reviewers.slice(1));
+    const task = taskPath(this.review, studies[study]);
+    const { view, bases } = await start(admin, task);
+    const pathOf = (id: string, held: string | number) =>
+      view.rows.find(({ question, values }) => question === id && values.some(({ value }) => value === held))!.path!;
+    const choose = (question: string, held: string | number, value: string | number) => ({
+      question,
+      path: pathOf(question, held),
+      value,
+      baseRevision: null,
+    });
+    const resolution = {
+      answers: [choose('events', from, to), choose('arm', treated, name ?? treated)],
+      pairs: name ? [{ instance: pathOf('arm', name)[0]!.element, sameAs: pathOf('arm', treated)[0]!.element }] : [],
+    };
+    await body(admin.post(`${task}/task/complete`, { ...bases, resolution, reason: 'As printed' }));
+    arms.final = { ...arms.final, treated: name ?? treated };
   }
 
   async correctArms(study: number, arms: Arms): Promise<void> {

@@ -114,6 +114,17 @@ export class Renaming {
       await made.reconcile(study, arms);
     });
 
+  /** After all steps. In a study of one table, a corrected count is half of the arm's numbers. */
+  renameWhileCorrecting = (): Step[] => [
+    work('extract and reconcile S6', async (made) => {
+      await made.extract(6, { ...PICKED, results: [picked('death', 2, 8)] }, [0, 1]);
+      await made.reconcile(6);
+    }),
+    work('one reviewer corrects a count of S6, and renames its arm', (made) =>
+      made.correctAlone(6, [2, 3], made === this.renamed ? 'Drug 10 mg' : undefined),
+    ),
+  ];
+
   private rename = (part: 'form' | 'stage') =>
     harmless(`rename the ${part}`, async (made) => {
       await made.post(`${part}s/${made.review[part]}/name`, { name: `Another ${part}` });
