@@ -61,7 +61,7 @@ test('skipped medians and unreadable cells are not counted as not reported, also
   const expected = ['Ames 2020: pooled', 'Berg 2020: notTaken', 'Cole 2020: notTaken', 'Dahl 2020: notReported'];
   assert.deepEqual(await reasonsOf(meanings, pain), expected);
   const manuscript = await review.admin.get(`${review.path}/exports/manuscript.md`);
-  assert.match(manuscript.text, /no result for the outcome in 1 included study/);
+  assert.match(manuscript.text, /no result for the analysed outcome in 1 included study/);
   await meanings.post('grade-tables', { definition: (await summaryOf(review)).proposals[0]!.definition });
   const findings = JSON.stringify(await summaryOf(review));
   assert.match(findings, /without a result for this outcome: Dahl 2020\./);

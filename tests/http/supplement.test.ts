@@ -113,7 +113,10 @@ test('a main analysis is in the paper, and each other one has a row there', asyn
   );
   assert.doesNotMatch(textOf(supplement, 'synthesis'), /Wald|We repeated/, 'what all share is said once');
   assert.match(textOf(paper, 'measures'), /^We made one main comparison: Drug versus Placebo\./);
-  assert.match(textOf(paper, 'reporting-bias'), /We found no included study that omitted the outcome \(Table S\d\)/);
+  assert.match(
+    textOf(paper, 'reporting-bias'),
+    /We found no included study that omitted the analysed outcome \(Table S\d\)/,
+  );
   assert.doesNotMatch(textOf(paper), /approved without changes/);
   assert.doesNotMatch(textOf(supplement, 'collection'), /approved without changes/);
 });

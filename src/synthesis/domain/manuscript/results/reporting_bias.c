@@ -61,7 +61,7 @@ static void add_missing_outcomes(struct evd_written_analyses analyses, struct om
     }
     if (most > 0)
         evd_builder_print(builder,
-                          count <= 1  ? "We found no result for the outcome in %s"
+                          count <= 1  ? "We found no result for the analysed outcome in %s"
                           : most == 1 ? "For at least one outcome, we found no result in %s"
                                       : "For any one outcome, we found no result in up to %s",
                           evd_prose_count(builder, most, "included study", "included studies"));
@@ -70,8 +70,8 @@ static void add_missing_outcomes(struct evd_written_analyses analyses, struct om
             builder,
             "For some studies, we could not establish whether an outcome had been reported, so results may be missing");
     else
-        evd_builder_print(builder, "We found no included study that omitted %s outcome",
-                          count > 1 ? "an analysed" : "the");
+        evd_builder_print(builder, "We found no included study that omitted %s analysed outcome",
+                          count > 1 ? "an" : "the");
     evd_builder_print(builder, " (");
     evd_builder_refer(builder, "reporting-bias-table");
     evd_builder_print(builder, "). ");

@@ -13,7 +13,7 @@ static void expect_opening(size_t analysis_count, int64_t without_outcome, const
 }
 
 START_TEST(one_study_without_an_outcome_is_no_upper_bound) {
-    expect_opening(1, 1, "We found no result for the outcome in 1 included study");
+    expect_opening(1, 1, "We found no result for the analysed outcome in 1 included study");
     expect_opening(2, 1, "For at least one outcome, we found no result in 1 included study");
     expect_opening(2, 2, "For any one outcome, we found no result in up to 2 included studies");
 }
