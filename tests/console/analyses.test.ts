@@ -56,7 +56,10 @@ story('a plot takes two clicks and its source a third, and it follows a correcti
 });
 
 story('two clicks lead from the Overview to the protocol’s analysis, and a later arm joins with one', async () => {
-  const template = listing({ Death: { type: 'events', event: { name: 'death', is: 'unwanted' } } });
+  const template = listing({
+    Death: { type: 'events', event: { name: 'death', is: 'unwanted' } },
+    Stroke: { type: 'events', event: { name: 'stroke', is: 'unwanted' } },
+  });
   const { review, page, add } = await analysedReview({ template });
   const statements = { kind: 'intervention', subjects: 'people', intervention: 'SGLT2 inhibitors' };
   await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements }));
@@ -93,6 +96,21 @@ story('two clicks lead from the Overview to the protocol’s analysis, and a lat
   await page.reload();
   await click(question(page, 'Where does “Ertugliflozin” belong?'), 'SGLT2 inhibitors');
   await pooled(page, '4 studies');
+
+  await add({ Evans: deaths('1 year', { 'Cana 100': 3, 'Cana 300': 4, 'Standard care': 8 }) });
+  await page.reload();
+  await page.getByRole('link', { name: 'Group the arms' }).first().click();
+  await sees(page, '2 interventions');
+  await click(page, 'Save');
+  await pooled(page, '5 studies');
+
+  await add({ Fox: { ...deaths('1 year', { Ertugliflozin: 2, Placebo: 6 }), outcome: { listed: 'o1' } } });
+  await visit(page, 'Overview');
+  await page.reload();
+  await sees(page, '1 outcome has final results, but no analysis');
+  await audit(page, 'overview-unanalysed');
+  await page.getByRole('link', { name: 'Analyse “Stroke”' }).click();
+  await sees(page.locator('.protocol-proposal', { hasText: 'Stroke' }), 'Fox 2020');
 });
 
 story('the proposal lists every arm that it would group, also one of a study without its outcome', async () => {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { offersOf, withProtocolNames } from '../../web/src/pages/analyses/proposals/offers.js';
+import { suggestedSorting } from '../../web/src/pages/analyses/sorting/late-arms.js';
 import { funnelOf } from '../../web/src/rules/funnel.js';
 
 const proposal = (name: string, outcome: string, studyCount: number) => ({
@@ -19,6 +20,36 @@ test('proposals of one study, and narrower ones of the same outcome, are folded 
   assert.deepEqual(offered(planned, others), ['a', 'b', 'd', 'ce']);
   assert.deepEqual(offered([planned[1]!], [others[2]!]), ['b', '', 'e', '']);
   assert.deepEqual(offered([planned[1]!], [others[1]!]), ['', '', 'd', '']);
+});
+
+test('a late study’s arms are suggested for the sides of the only comparison, if its control shows them', () => {
+  const rule = (arm: string, interventionId: string) => ({ arm, interventionId });
+  const known = [rule('Drug', 'drug'), rule('Placebo', 'control')];
+  /** A star marks the control. The daemon gives each new name an intervention of its own. */
+  function suggested(names: string[], { stored = ['drug', 'control'], comparators = ['control'] } = {}) {
+    const arms = names.map((each) => {
+      const name = each.replace('*', '');
+      return { name, control: name !== each, new: !known.some(({ arm }) => arm === name), studies: [{ id: 'late' }] };
+    });
+    const added = arms.filter((arm) => arm.new).map(({ name }) => name);
+    const sortingOf = (more: string[]) => ({
+      interventions: [...stored, ...more].map((id) => ({ id })),
+      arms: [...known, ...more.map((name) => rule(name, name))],
+    });
+    const items = comparators.map((comparatorId) => ({ definition: { interventionId: 'drug', comparatorId } }));
+    const sorting = suggestedSorting(
+      { arms, sorting: sortingOf(added) } as any,
+      { items, sorting: sortingOf([]) } as any,
+    );
+    const ids = sorting.arms.slice(known.length).map(({ interventionId }) => interventionId);
+    return `${ids.join(' ')} of ${sorting.interventions.length}`;
+  }
+  assert.equal(suggested(['Low', 'High', 'Care*']), 'drug drug control of 2');
+  assert.equal(suggested(['Low', 'Placebo*']), 'drug of 2');
+  assert.equal(suggested(['Diet', 'Sport']), 'Diet Sport of 4');
+  assert.equal(suggested(['Surgery', 'Drug*']), 'Surgery of 3');
+  assert.equal(suggested(['Low', 'Care*'], { stored: ['drug', 'control', 'apart'] }), 'Low Care of 5');
+  assert.equal(suggested(['Low', 'Care*'], { comparators: [] }), 'Low Care of 4');
 });
 
 test('a side of several arms takes the protocol’s words if they are short and distinct', () => {

@@ -21,18 +21,26 @@ import { StuckWork } from './stuck-work';
 import { TeamNotes } from './team-notes';
 import { TodoList } from './todo-list';
 import { useMainResult } from './use-main-result';
+import { useUnanalysed } from './use-unanalysed';
 
 type Props = { overview: Schemas['Overview'] };
 
 function ResultAndTodo({ overview }: Props) {
   const { archived, hasRole, stages } = useProject();
   const { steps, todo } = overview;
-  const { loading, isHidden, toggle } = useMainResult(
-    steps.some(({ kind, total }) => kind === 'analyses' && total > 0),
-  );
+  const hasAnalyses = steps.some(({ kind, total }) => kind === 'analyses' && total > 0);
+  const { loading, isHidden, toggle } = useMainResult(hasAnalyses);
+  const isIdle =
+    overview.complete && todo.every(({ step }) => step === 'checks') && (isHidden || Boolean(loading?.value));
+  const unanalysed = useUnanalysed(hasAnalyses && isIdle && !archived);
   const stopOffers = useCanStop(stages);
   const isFinal = todo.length === 0 && steps.some(({ kind, state }) => kind === 'checks' && state === 'done');
-  const suggestions = suggestionsOf({ overview, mayEditProtocol: hasRole('admin'), summary: loading?.value?.summary });
+  const suggestions = suggestionsOf({
+    overview,
+    mayEditProtocol: hasRole('admin'),
+    summary: loading?.value?.summary,
+    unanalysed,
+  });
   return (
     <>
       <div class="halves">

@@ -3,8 +3,8 @@ import { useProject } from '../../../api/context';
 import { useGet } from '../../../api/query';
 import { Loaded, Page } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
-import type { Analysis } from '../definition';
 import { NoData } from '../proposals/no-data';
+import { suggestedSorting } from './late-arms';
 import { applyTabSteps, asGroups, sortable, withNameIds } from './names';
 import { Sorter } from './sorter';
 import { applySteps, upgradedStep } from './sorting';
@@ -16,7 +16,8 @@ function SortingPage({ subject }: { subject: Subject }) {
   const survey = useGet('/analysis-proposals', {});
   const list = useGet('/analyses', {});
 
-  function sorterOf(found: Schemas['AnalysisProposals'], analyses: Analysis[]) {
+  function sorterOf(found: Schemas['AnalysisProposals'], plan: Schemas['AnalysisList']) {
+    const analyses = plan.items;
     const { path } = subject;
     const names = path === 'arms' ? found.arms : sortable(found[path]);
     if (names.length === 0) return <NoData forms={found.forms} />;
@@ -24,7 +25,7 @@ function SortingPage({ subject }: { subject: Subject }) {
       return (
         <Sorter
           subject={subject}
-          current={found.sorting}
+          current={suggestedSorting(found, plan)}
           names={names}
           analyses={analyses}
           apply={(base, steps) => applySteps(base, steps.map(upgradedStep), analyses)}
@@ -65,7 +66,7 @@ function SortingPage({ subject }: { subject: Subject }) {
           </a>
         ))}
       </div>
-      <Loaded from={list}>{({ items }) => <Loaded from={survey}>{(found) => sorterOf(found, items)}</Loaded>}</Loaded>
+      <Loaded from={list}>{(plan) => <Loaded from={survey}>{(found) => sorterOf(found, plan)}</Loaded>}</Loaded>
     </Page>
   );
 }
