@@ -57192,6 +57192,14 @@ components:
           type: boolean
           description: A change to a stated part of the question would now be an amendment, because work has begun or a version is
             saved. Only with the lists.
+        plannedAnalysisIds:
+          type: array
+          maxItems: 200
+          items:
+            type: string
+            format: uuid
+          description: The stored analyses that the team entered before the first save of their form, and before any version. Only
+            with the lists.
     ProtocolProposal:
       type: object
       description: A listed outcome at each study's longest follow-up, with all interventions against their controls.
@@ -60992,6 +61000,15 @@ components:
         accepted:
           $ref: "#/components/schemas/AcceptanceView"
           description: Absent while the finding is open.
+        tableId:
+          type: string
+          format: uuid
+          description: The summary of findings that it concerns.
+        rowId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The row of that table.
     ReviewKind:
       type: object
       description: A kind of review, and the form that it starts with.

@@ -186,6 +186,15 @@ test('an analysis that was planned earlier names the two sides', async () => {
   assert.deepEqual([intervention, ...rows.map((row) => row.intervention!.events)], ['Gliflozins', '11', '2']);
 });
 
+test('the protocol counts as planned only an analysis from before the first extraction', async () => {
+  const made = await Meanings.of(daemon, OUTCOMES, []);
+  await made.sortArms(['Dapagliflozin'], ['Matching placebo']);
+  const early = await made.analyse('Death', 'RR');
+  await made.add(THREE.slice(1, 2));
+  await made.analyse('Pain', 'MD');
+  assert.deepEqual((await made.get('protocol')).plannedAnalysisIds, [early]);
+});
+
 test('the methods say that each study gave its longest follow-up, unless a listed time comes first', async () => {
   const made = await Meanings.of(daemon, OUTCOMES, THREE.slice(0, 2));
   await confirmed(made);

@@ -98,6 +98,8 @@ static struct evd_checklist_finding *finding_of(struct evd_checklist *checklist,
     finding->stage = observed->stage;
     finding->form = observed->form;
     finding->analysis = observed->analysis;
+    finding->table = observed->table;
+    finding->row = kept(observed->row, arena);
     finding->waits_for = observed->waits_for;
     finding->cause = observed->cause;
     finding->detail = kept(observed->detail, arena);
@@ -127,6 +129,7 @@ static void record(struct evd_recorded_cases *cases, struct evd_checklist_case o
     copy->observed.detail = kept(observed.detail, cases->arena);
     copy->observed.fact = kept(observed.fact, cases->arena);
     copy->observed.outcome = kept(observed.outcome, cases->arena);
+    copy->observed.row = kept(observed.row, cases->arena);
     copy->observed.old_detail = kept(observed.old_detail, cases->arena);
     *(cases->last == NULL ? &cases->first : &cases->last->next) = copy;
     cases->last = copy;

@@ -47,7 +47,9 @@ struct evd_checklist_case {
     struct evd_text detail;
     struct evd_text fact;    /* the detail without heading and advice, where that is shorter or clearer */
     struct evd_text outcome; /* the label of the one that it is about */
-    evd_uuid waits_for;      /* the only member who can settle it */
+    evd_uuid table;
+    struct evd_text row; /* the id of a row in that summary of findings */
+    evd_uuid waits_for;  /* the only member who can settle it */
     /* For old_finding_ids.h. The first two replace the finding's detail and the facts there. */
     struct evd_text old_detail;
     evd_uuid old_facts;
@@ -61,10 +63,10 @@ struct evd_finding_ids {
 
 struct evd_checklist_finding {
     struct evd_finding_ids ids;
-    evd_uuid stage, form, analysis, waits_for;
+    evd_uuid stage, form, analysis, table, waits_for;
     const evd_uuid *old_group; /* the old id of the group that held all its cases, or NULL */
     const char *cause;
-    struct evd_text detail, heading, fact, outcome;
+    struct evd_text detail, heading, fact, outcome, row;
     int64_t study_count;
     struct evd_uuids studies; /* the first EVD_MOST_NAMED_STUDIES */
     evd_uuid last_study;

@@ -61,6 +61,8 @@ types:
       stageId: The stage in which it is settled.
       formId: The form that it concerns.
       analysisId: The analysis or synthesis that it concerns.
+      tableId: The summary of findings that it concerns.
+      rowId: The row of that table.
       studyCount: How many studies it concerns.
       studies: The first 100 of them.
       accepted: Absent while the finding is open.

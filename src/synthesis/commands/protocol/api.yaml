@@ -55,6 +55,7 @@ types:
       unlistedSearches: How many older searches are left out, beyond the limit of 1,000.
       unlistedAmendments: Likewise for amendments.
       analysesEnteredLate: The first analysis was stored after the first save of its form.
+      plannedAnalysisIds: The stored analyses that the team entered before the first save of their form, and before any version. Only with the lists.
       modelChosenLate: An analysis left the default model after the work began, before the review had chosen methods or a version. That is no amendment.
       questionIsBinding: A change to a stated part of the question would now be an amendment, because work has begun or a version is saved. Only with the lists.
       undoneSettings: How many settings were changed after the work began and then restored. They are no amendments.

@@ -72,6 +72,8 @@ static void add_subject(struct run *run, const struct evd_plan_edit *first, cons
         return;
     }
     const enum evd_plan_basis basis = counts(first) || first->is_imported ? EVD_BASIS_NONE : EVD_BASIS_PLANNED;
+    if (basis == EVD_BASIS_PLANNED && first->change.adds_analysis && !last->change.removes_analysis)
+        run->net.planned.items[run->net.planned.count++] = first->change.amendment.subject;
     /* An addition changes nothing that was stated. */
     while (first <= last && (!counts(first) || (first->change.adds_analysis && !first->has_reason)))
         first++;
@@ -115,6 +117,7 @@ static void join_commands(struct run *run, struct evd_arena *arena) {
 struct evd_net_changes evd_net_changes_of(struct evd_plan_history history, struct evd_arena *arena) {
     struct run run = {.history = history,
                       .net.items = EVD_NEW_ARRAY(arena, struct evd_amendment, history.edit_count),
+                      .net.planned.items = EVD_NEW_ARRAY(arena, evd_uuid, history.edit_count),
                       .found = EVD_NEW_ARRAY(arena, struct evd_protocol_change, history.edit_count)};
     struct evd_plan_edit *edits = history.edits;
     if (history.edit_count == 0) return run.net;

@@ -19,6 +19,8 @@ static void check_row(struct evd_checks *checks, const struct evd_grade_table_vi
     struct evd_checklist_case observed = {.kind = is_outdated   ? EVD_CHECKLIST_OUTDATED_RATING
                                                   : has_problem ? EVD_CHECKLIST_ROW_WITHOUT_RESULT
                                                                 : EVD_CHECKLIST_CONTRADICTED_RATING,
+                                          .table = table->id,
+                                          .row = row->id,
                                           .heading = heading_of(row, table->title, checks->scratch),
                                           .detail = cause};
     observed.old_detail = evd_names_join(heading_of(row, old_title, checks->scratch), ": ", cause, checks->scratch);

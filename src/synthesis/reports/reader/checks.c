@@ -219,6 +219,8 @@ static struct evd_review_finding show_finding(const struct evd_uuid_map *shown, 
         .stage = finding->stage,
         .form = finding->form,
         .analysis = finding->analysis,
+        .table = finding->table,
+        .row = finding->row,
         .study_count = finding->study_count,
         .studies.items = EVD_NEW_ARRAY(arena, struct evd_finding_study, finding->studies.count)};
     for (size_t i = 0; i < finding->studies.count; i++) {

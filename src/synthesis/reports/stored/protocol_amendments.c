@@ -437,6 +437,7 @@ void evd_protocol_read_amendments(struct evd_protocol_reading *reading, bool ask
     reading->protocol.amendments.items = net.items + unlisted;
     reading->protocol.amendments.count = net.count - unlisted;
     reading->protocol.unlisted_amendments = (int64_t)unlisted;
+    reading->protocol.planned_analyses = net.planned;
     reading->protocol.undone_settings = net.undone_count;
     reading->protocol.has_late_methods = net.has_late_choices;
     reading->protocol.is_question_binding = asks_binding && (changes.has_period || has_any_work(&changes));

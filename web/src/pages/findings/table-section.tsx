@@ -6,6 +6,7 @@ import { Terms } from '../../components/terms/terms';
 import { termsOf } from '../../rules/findings-columns';
 import { Button } from '../../ui/controls';
 import { Icon } from '../../ui/icon';
+import { useQueryState } from '../../ui/location';
 import { MoreMenu } from '../../ui/more-menu';
 import { FindingsTable } from './findings-table';
 import { RatingDialog } from './rating-dialog';
@@ -23,13 +24,17 @@ const opener = () => document.activeElement?.closest('.dropdown')?.querySelector
 
 export function TableSection({ table, onNewTable }: Props) {
   const { api, archived } = useProject();
-  const [open, setOpen] = useState<Open>();
+  const [asked, setQuery] = useQueryState();
+  const [open, setOpen] = useState<Open | undefined>(
+    asked['table'] === table.id && !archived ? { dialog: 'rating', rowId: asked['rate'], opener: null } : undefined,
+  );
   const show = (dialog: Open['dialog'], rowId?: string) => setOpen({ dialog, rowId, opener: opener() });
   const rated = table.rows.find(({ id }) => id === open?.rowId);
 
   // A dialog that is removed, and not closed, does not give the focus back.
   function close() {
     setOpen(undefined);
+    if (asked['table']) setQuery({ table: '', rate: '' });
     setTimeout(() => (open?.opener as HTMLElement | null)?.focus());
   }
 

@@ -29,9 +29,9 @@ function methodText(definition: Schemas['AnalysisDefinition']) {
 
 const COLUMNS = ['Analysis', 'Comparison', 'Outcomes', 'Method'];
 
-type Props = { plan: Schemas['AnalysisList']; forms: FormOutcomes[]; scope: Scope };
+type Props = { plan: Schemas['AnalysisList']; plannedIds?: string[]; forms: FormOutcomes[]; scope: Scope };
 
-export function PlannedAnalyses({ plan: { items, sorting, methods }, forms, scope }: Props) {
+export function PlannedAnalyses({ plan: { items, sorting, methods }, plannedIds = [], forms, scope }: Props) {
   const { archived, link } = useProject();
   const [isPlanning, setPlanning] = useState(false);
   const { nameOf } = useRestrictionText(items);
@@ -40,6 +40,31 @@ export function PlannedAnalyses({ plan: { items, sorting, methods }, forms, scop
     [interventionId, comparatorId]
       .flatMap((id) => sorting.interventions.find((each) => each.id === id)?.name ?? [])
       .join(' versus ');
+  const planned = items.filter(({ id }) => plannedIds.includes(id));
+  const later = items.filter((each) => !planned.includes(each));
+  const table = (listed: typeof items) => (
+    <table class="protocol-table">
+      <thead class="visually-hidden">
+        <tr>
+          {COLUMNS.map((column) => (
+            <th scope="col">{column}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {listed.map(({ id, definition }) => (
+          <tr key={id}>
+            <td>
+              <a href={archived ? link('analyses', id) : link('analyses', id, 'edit')}>{nameOf(definition)}</a>
+            </td>
+            <td>{comparisonOf(definition)}</td>
+            <td>{definition.outcomes.join(', ')}</td>
+            <td>{methodText(definition)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
   const editor = isPlanning && (
     <PlanEditor
       outcomes={outcomes}
@@ -52,36 +77,22 @@ export function PlannedAnalyses({ plan: { items, sorting, methods }, forms, scop
   return (
     <>
       <h3>Planned analyses</h3>
-      {items.length === 0 ? (
+      {planned.length === 0 ? (
         <p class="muted">
-          No analysis is stored.
-          {outcomes.length === 0 && ' To plan one ahead, first list the outcomes above.'}
+          {later[0] ? 'None was entered here before extraction began.' : 'No analysis is stored.'}
+          {items.length + outcomes.length === 0 && ' To plan one ahead, first list the outcomes above.'}
         </p>
       ) : (
-        <table class="protocol-table">
-          <thead class="visually-hidden">
-            <tr>
-              {COLUMNS.map((column) => (
-                <th scope="col">{column}</th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {items.map(({ id, definition }) => (
-              <tr key={id}>
-                <td>
-                  <a href={archived ? link('analyses', id) : link('analyses', id, 'edit')}>{nameOf(definition)}</a>
-                </td>
-                <td>{comparisonOf(definition)}</td>
-                <td>{definition.outcomes.join(', ')}</td>
-                <td>{methodText(definition)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        table(planned)
       )}
       {!archived && outcomes.length > 0 && (
         <Passage action="Plan an analysis" absent="optional" onEdit={() => setPlanning(true)} editor={editor} />
+      )}
+      {later[0] && (
+        <>
+          <h3>Analyses added later or imported</h3>
+          {table(later)}
+        </>
       )}
     </>
   );

@@ -33,7 +33,7 @@ export function ProtocolDocument({ protocol, plan, profiles, forms }: Props) {
     methods: plan && (
       <>
         {plan.methods && <StatisticalMethods methods={plan.methods} ownModelCount={plan.ownModelCount ?? 0} />}
-        <PlannedAnalyses plan={plan} forms={forms} scope={statements} />
+        <PlannedAnalyses plan={plan} plannedIds={protocol.plannedAnalysisIds} forms={forms} scope={statements} />
       </>
     ),
     registration: <StatementList name="registration" statements={registrationOf(statements)} protocol={protocol} />,

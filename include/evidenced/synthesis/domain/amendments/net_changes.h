@@ -33,8 +33,9 @@ struct evd_plan_history {
 struct evd_net_changes {
     struct evd_amendment *items; /* oldest first, without reasons; one for each command at most */
     size_t count;
-    bool has_late_choices; /* a default of the model was left after the work began */
-    int64_t undone_count;  /* settings that were changed in a period, and are the same at both of its ends */
+    struct evd_uuids planned; /* the analyses of EVD_BASIS_PLANNED that still exist */
+    bool has_late_choices;    /* a default of the model was left after the work began */
+    int64_t undone_count;     /* settings that were changed in a period, and are the same at both of its ends */
 };
 
 struct evd_net_changes evd_net_changes_of(struct evd_plan_history history, struct evd_arena *arena);
