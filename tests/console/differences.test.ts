@@ -76,6 +76,9 @@ test('a pairing shows numbers as papers print them, and says that they match onl
     assert.deepEqual(differences.numbersOf(arms[1]!, 'B'), [{ label: 'Death', numbers: `9 of ${n}` }]);
     assert.equal(differences.haveSameNumbers(arms), n === 101);
   }
+  const { questions, rows, arms } = armsWith([9, 101], [9, 101]);
+  arms.forEach(([arm], at) => (arm.values[0].notes = `n = ${101 + at}`));
+  assert.equal(new Differences(questions, rows, 2).haveSameNumbers(arms), false);
 });
 
 test('a comparison on an earlier form version shows the current name of a listed outcome', () => {

@@ -4,7 +4,7 @@ import { resultsOf } from '../../components/answers/outcomes/by-outcome';
 import { joined } from '../../components/answers/outcomes/outcome';
 import { judgesBias, NO_TIME } from '../../rules/outcome-table';
 import { compareTimes } from '../../rules/time-order';
-import { isCopy } from '../../components/answers/table/arm-size';
+import { isCopy, splitSize } from '../../components/answers/table/arm-size';
 import { isNumeric, NOT_REPORTED } from '../../components/answers/table/cells';
 import {
   compareNames,
@@ -314,10 +314,14 @@ export class Differences {
   haveSameNumbers(groups: Row[][]): boolean {
     const told = groups.flatMap((group) =>
       group[0]!.values.map(({ candidate }) =>
-        JSON.stringify(this.numbersOf(group, candidate).map(({ numbers }) => numbers)),
+        this.numbersOf(group, candidate)
+          .map(({ numbers }) => numbers)
+          .join(';')
+          .replace(/\d+\.\d+/g, (decimal) => String(Number(decimal))),
       ),
     );
-    return new Set(told).size === 1;
+    const sizes = groups.flatMap(([row]) => row!.values.map(({ notes }) => splitSize(notes).size)).filter(Boolean);
+    return new Set(sizes).size <= 1 && new Set(told).size === 1;
   }
 
   /** The edits that take a reviewer's answer in `row`, and in the rows that follow from it. */
