@@ -6,7 +6,7 @@ import type { Parts } from '../../web/src/pages/manuscript/word-file/parts.js';
 import { blocksOf } from '../../web/src/pages/manuscript/word-file/text.js';
 import { findStaleNumbers, type Mark } from '../../web/src/rules/document/match.js';
 import { mentionsOf, unfoundChanges } from '../../web/src/rules/document/report.js';
-import { DAY, DOWNLOAD, sourceOf } from '../../web/src/rules/document/source.js';
+import { DAY, DOWNLOAD, isIncomplete, sourceOf } from '../../web/src/rules/document/source.js';
 import type { Result, Values } from '../../web/src/rules/document/values.js';
 
 type Row = [name: string, kind: string, measure: string, numbers: number[], more?: Partial<Result>];
@@ -257,6 +257,28 @@ test('a mention has one comment, which says what changed', () => {
       ['Replace this figure.', 'Sleep', '0.31 (0.12 to 0.50) is no longer in the review.'],
     ],
   );
+});
+
+test('a comment quotes the word that is the sign of the last limit', () => {
+  const marks = marksIn('55 fewer per 1,000 (84 fewer to 20 fewer)', '5.5% fewer (8.4% fewer to 2.0% fewer)');
+  assert.deepEqual(
+    mentionsOf(marks, () => false).map(({ lines }) => lines[1]),
+    [
+      '55 fewer per 1,000 (84 fewer to 20 fewer) is now 37 fewer (71 fewer to 5 more).',
+      '5.5% fewer (8.4% fewer to 2.0% fewer) is now 3.7% fewer (7.1% fewer to 0.5% more).',
+    ],
+  );
+});
+
+test("a version that lacks other models' results offers no near miss", () => {
+  const text = 'A common-effect model gave 0.81 (95% CI 0.64 to 1.07).';
+  const foundIn = (softwareVersion: string) => {
+    const before = { ...BEFORE, isIncomplete: isIncomplete({ softwareVersion }) };
+    const { marks, unmatched } = findStaleNumbers([text, 'RR 0.72 (0.58 to 0.90)'], before, AFTER);
+    return [marks.map(({ state }) => state), unmatched.length];
+  };
+  assert.deepEqual(foundIn('0.8.0'), [['moved'], 1]);
+  assert.deepEqual(foundIn('0.9.0'), [['nearMiss', 'moved'], 0]);
 });
 
 test('foreign estimates and uncited changes are listed', () => {

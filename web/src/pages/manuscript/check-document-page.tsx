@@ -7,7 +7,7 @@ import { useAll } from '../../api/query';
 import { hasEnded } from '../../components/prisma/flow-scope';
 import { withheldText } from '../../rules/blinding';
 import { changedConclusions } from '../../rules/document/conclusions';
-import { DAY, DOWNLOAD, sourceOf } from '../../rules/document/source';
+import { DAY, DOWNLOAD, isIncomplete, sourceOf } from '../../rules/document/source';
 import { dateTime } from '../../rules/format';
 import { Button, Field } from '../../ui/controls';
 import { useAction } from '../../ui/hooks';
@@ -42,8 +42,9 @@ export function CheckDocumentPage() {
       files.map(async (each) => JSON.parse(await each.text())),
     );
     const withheld = files.map((each) => fileCaveats.get(each)?.withheld).find(Boolean);
+    const written = { ...before!, isIncomplete: isIncomplete(saved.find(({ id }) => id === source)) };
     setOutcome({
-      ...(await (await library()).checkDocument(file, before!, after!)),
+      ...(await (await library()).checkDocument(file, written, after!)),
       name: file.name,
       conclusions: changedConclusions(before!.conclusions, after!.conclusions),
       withheld: withheld && withheldText(withheld),

@@ -33,8 +33,10 @@ const DIRECTION = /\b(?:lower|fewer|less|reduc|decreas)/i;
 const FALLS_BY = new RegExp(String.raw`${DIRECTION.source}[a-z -]* (?:by|of) $`, 'i');
 const OTHER_ANALYSIS = /without|omit|exclu|remov|leav|sensitivity|trim|adjust|earlier|previous/i;
 
+const SIGN_WORD_FOLLOWS = /^ ?%?(?: [A-Za-z/]+){0,4}? (fewer|more|lower|higher|less)\b/;
+
 const signWordOf = ({ after, before }: TypedNumber) =>
-  /^ ?%?(?: [A-Za-z/]+){0,4}? (fewer|more|lower|higher|less)\b/.exec(after)?.[1] ?? /(NNT[BH]) $/.exec(before)?.[1];
+  SIGN_WORD_FOLLOWS.exec(after)?.[1] ?? /(NNT[BH]) $/.exec(before)?.[1];
 
 /** In "0.5-0.8" the only dash separates. In "-2.0 -0.5" it is a minus. */
 function isMinus(number: TypedNumber, previous: TypedNumber | undefined, text: string): boolean {
@@ -45,7 +47,7 @@ function isMinus(number: TypedNumber, previous: TypedNumber | undefined, text: s
 }
 
 function estimateOf(numbers: TypedNumber[], text: string): Estimate {
-  const first = numbers[0]!;
+  const [first, last] = [numbers[0]!, numbers.at(-1)!];
   const words = numbers.map(signWordOf);
   const signWords = SIGN_WORDS.find((pair) => words.every((word) => word && pair.includes(word)));
   const isNegative = numbers.map((number, at) =>
@@ -57,7 +59,7 @@ function estimateOf(numbers: TypedNumber[], text: string): Estimate {
   const digits = numbers.reduce((sum, number) => sum + Math.max(number.digits, number.decimals), 0);
   return {
     start: (isNegative[0] ? first.dashStart : undefined) ?? first.start,
-    end: numbers.at(-1)!.end,
+    end: last.end + ((signWords && SIGN_WORD_FOLLOWS.exec(last.after)?.[0].length) ?? 0),
     numbers,
     values: numbers.map(({ size, decimals }, at) => ({ value: isNegative[at] ? -size : size, decimals })),
     signWords,

@@ -72,7 +72,10 @@ function candidatesOf(old: Entries, current: Entries): Entries {
   return [...remaining, ...current.filter(({ history }) => !named.has(history))];
 }
 
-function anchorOf(estimates: Estimate[], before: Entries, after: Entries): Anchor | undefined {
+/** Without all the old results, a near miss may be exactly one that is missing, such as another model's total. */
+type Lists = { before: Entries; after: Entries; isIncomplete?: boolean };
+
+function anchorOf(estimates: Estimate[], { before, after, isIncomplete }: Lists): Anchor | undefined {
   for (const estimate of estimates) {
     const candidates = candidatesOf(matches(before, estimate), matches(after, estimate));
     if (candidates.length > 0) return { estimate, candidates };
@@ -80,20 +83,21 @@ function anchorOf(estimates: Estimate[], before: Entries, after: Entries): Ancho
   const estimate = estimates.find(isPlausible) ?? estimates[0];
   if (!estimate) return undefined;
   const isRoundedOtherwise = [before, after].some((entries) => matches(entries, estimate, 1).length > 0);
-  const near = isRoundedOtherwise ? [] : [before, after].map((entries) => nearMisses(entries, estimate));
+  const near =
+    isRoundedOtherwise || isIncomplete ? [] : [before, after].map((entries) => nearMisses(entries, estimate));
   const candidates = near.find((entries) => entries.length > 0);
   if (candidates) return { estimate, candidates, isNearMiss: true };
   return isPlausible(estimate) ? { estimate, candidates: [] } : undefined;
 }
 
-function readParagraph(typed: string, index: number, before: Entries, after: Entries): Paragraph {
+function readParagraph(typed: string, index: number, lists: Lists): Paragraph {
   const text = plainText(typed);
   const numbers = numbersIn(text);
   const anchors: Anchor[] = [];
   const used = new Set<TypedNumber>();
   for (let at = 0; at < numbers.length; at++) {
     const free = estimatesAt(numbers, at, text).filter((each) => !each.numbers.some((number) => used.has(number)));
-    const anchor = anchorOf(free, before, after);
+    const anchor = anchorOf(free, lists);
     if (anchor) anchors.push(anchor);
     for (const number of anchor?.estimate.numbers ?? []) used.add(number);
   }
@@ -315,8 +319,12 @@ export function findStaleNumbers(
   isPicture: (paragraph: number) => boolean = () => false,
 ): Findings {
   const histories = historiesOf(before.results, after.results);
-  const [old, current] = [entriesOf(histories, 'before'), entriesOf(histories, 'after')];
-  const read = paragraphs.map((typed, index) => readParagraph(typed, index, old, current));
+  const lists = {
+    before: entriesOf(histories, 'before'),
+    after: entriesOf(histories, 'after'),
+    isIncomplete: before.isIncomplete,
+  };
+  const read = paragraphs.map((typed, index) => readParagraph(typed, index, lists));
   const results = historiesIn(read.flatMap(({ anchors }) => anchors.filter(isOurs)));
   const cited = new Set(results.map(({ latest }) => latest.id));
   const known = { counts: historiesOf(before.counts, after.counts), results, cited };

@@ -17,10 +17,11 @@ const withMinus = (numbers: string) => numbers.replace(/-(?=\d)/g, '−');
 
 const percentSignOf = (format = '') => / ?%$/.exec(format)?.[0] ?? '';
 
-/** A mark ends at its last digit. */
-function closed(typed: string): string {
+/** A mark ends at its last digit, or at the word that is that number's sign. */
+function closed(typed: string, lastFormat?: string): string {
   const open = /[([](?=[^)\]]*$)/.exec(typed)?.[0];
-  return typed.replace(/\s+/g, ' ') + (open === '(' ? ')' : open ? ']' : '');
+  const percent = /\d$/.test(typed) ? percentSignOf(lastFormat) : '';
+  return typed.replace(/\s+/g, ' ') + percent + (open === '(' ? ')' : open ? ']' : '');
 }
 
 /** The numbers of `now` with the thousands separator, decimal point and percent sign of hers. */
@@ -55,7 +56,7 @@ function resizedLines({ subjects }: Mark): string[] {
 function linesOf({ state, label, typed, formats, subjects, shift }: Mark): string[] {
   const said = (now: string) => presentOf(now, formats);
   const presents = [...new Set(subjects.map(({ now }) => now))];
-  const old = `${label && `${label}: `}${closed(typed + percentSignOf(formats.at(-1)))}`;
+  const old = `${label && `${label}: `}${closed(typed, formats.at(-1))}`;
   if (state === 'nearMiss')
     return [`${old} matches no result. Do you mean this one? It ${presents.map(said).join(', or ')}.`];
   const each = (now: string) => `For ${namesOf(subjects.filter((one) => one.now === now))}, ${old} ${said(now)}.`;

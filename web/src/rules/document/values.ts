@@ -15,7 +15,8 @@ export type Result = Partial<Record<Statistic | Size | 'lower' | 'upper', Decima
   estimate: Decimal;
 };
 export type Count = { id: string; name: string; unit: string; n: number };
-export type Values = { results: Result[]; counts: Count[] };
+/** `isIncomplete`: the manuscript of that time printed results that the list lacks. */
+export type Values = { results: Result[]; counts: Count[]; isIncomplete?: boolean };
 
 /** `latest` is `after`, unless the item no longer exists. */
 export type History<Item> = { before?: Item; after?: Item; latest: Item };
