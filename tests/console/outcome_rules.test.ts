@@ -5,6 +5,7 @@ import {
   checkedOutcomes,
   combinedOutcomes,
   firstOutcomes,
+  replacedSubgroups,
   type ListedOutcome,
 } from '../../web/src/components/outcome-list/listed-outcome.js';
 import { meaningOf } from '../../web/src/rules/outcome-meaning.js';
@@ -19,6 +20,13 @@ const shown = (rows: ListedOutcome[]) => rows.map(({ label, outcome }) => label 
 test('a name of 400 bytes is kept whole, and a longer one is an error', () => {
   assert.equal(checkedOutcomes([row('a', 'é'.repeat(200))])[0]!.label.length, 200);
   assert.throws(() => checkedOutcomes([row('a', 'é'.repeat(201))]), /name of outcome 1 is too long: it has 402 bytes/);
+});
+
+test('a subgroup is replaced only if its outcome both loses and gains one', () => {
+  const by = (...subgroups: string[]) => [row('a', 'Pain', { subgroups })];
+  assert.deepEqual(replacedSubgroups(by('Men', 'Women'), by('Males', 'Women')), [{ label: 'Pain', added: ['Males'] }]);
+  assert.deepEqual(replacedSubgroups(by('Men'), by('Women', 'Men')), []);
+  assert.deepEqual(replacedSubgroups(by('Men', 'Women'), by('Men')), []);
 });
 
 test('a published outcome is not removed by emptying its name', () => {

@@ -369,6 +369,23 @@ story('declining the question about a unit changes nothing', async () => {
   assert.deepEqual(await effects(review), before);
 });
 
+story('rewording a subgroup says that it is a new one before anything is published', async () => {
+  const { review, ada } = await finishedReview(listing({ Pain: { ...pain('mm'), subgroups: ['Children'] } }));
+  const version = async () => (await read(review, `/forms/${review.form}`)).publishedVersionId;
+  const before = await version();
+  const page = await show(review, ada, 'protocol');
+  await click(page, 'Edit the outcomes');
+  await question(page, 'Outcome 1').getByText('Subgroups (1)').click();
+  await page.getByLabel('Subgroups, one on each line').fill('Under 18');
+  await card(page, 'Outcomes').getByRole('button', { name: 'Save' }).click();
+  await sees(page.getByRole('alertdialog'), 'Pain: “Under 18”.');
+  await sees(page.getByRole('alertdialog'), 'The reviewers of extracted studies will be asked');
+  assert.equal(await version(), before);
+  await click(page, 'Add the subgroups');
+  await sees(page, 'Edit the outcomes');
+  assert.notEqual(await version(), before);
+});
+
 story('an extracted study shows the unit and the subgroups that were published since', async () => {
   const { review, ben } = await finishedReview(listing({ Pain: pain('mm') }));
   await republish(review, listing({ Pain: { ...pain('cm'), subgroups: ['Children'] } }), { correctedUnits: ['o0'] });

@@ -20,6 +20,14 @@ export const parseTimes = (text: string): string[] => distinctParts(text, /;|,(?
 
 export const parseSubgroups = (text: string): string[] => distinctParts(text, /\n/);
 
+/** A subgroup is its text. So where an outcome loses one and gains another, somebody may have meant a rename. */
+export const replacedSubgroups = (before: ListedOutcome[], after: ListedOutcome[]) =>
+  after.flatMap(({ id, label, outcome: { subgroups = [] } }) => {
+    const old = before.find((each) => each.id === id)?.outcome.subgroups ?? [];
+    const added = subgroups.filter((name) => !old.includes(name));
+    return added.length > 0 && old.some((name) => !subgroups.includes(name)) ? { label, added } : [];
+  });
+
 export const RANKS = { primary: 'Primary', secondary: 'Secondary', other: 'Other' };
 
 /** Random, so that it is not the id of an outcome that an earlier version of the form had. */

@@ -8,6 +8,7 @@ import {
   type ListedOutcome,
 } from '../../components/outcome-list/listed-outcome';
 import { OutcomeList } from '../../components/outcome-list/outcome-list';
+import { confirmSubgroups } from '../../components/outcome-list/subgroup-replacements';
 import { confirmUnits, unitCorrections } from '../../components/outcome-list/unit-corrections';
 import { PlotWarning } from '../../components/plots/plot-warning';
 import { addedOutcomes } from '../../rules/additions';
@@ -42,6 +43,7 @@ export function OutcomesEditor({ list, scope, draft: { base, rows }, onChange }:
     const sent = await storedOutcomes(api, seen, checkedOutcomes(rows, base));
     const corrections = unitCorrections(base, sent);
     if (!(await confirmUnits(api, list.form, corrections))) return;
+    if (!(await confirmSubgroups(base, sent, asks))) return;
     onChange({ base, rows, sent });
     await publishOutcomes(api, seen, sent, {
       askAdditions: (asks && addedOutcomes(base, sent).length > 0) || undefined,
