@@ -94,6 +94,18 @@ test('two reviewers extract a new study, and nobody is asked for the imported on
   await verified(review);
 });
 
+test('correcting the name of an arm revises no data', async () => {
+  const { review, get, aas } = await updating();
+  const task = `/studies/${aas}/forms/${review.form}`;
+  const { answers }: Schemas['GoldView'] = await get(`${task}/gold`);
+  const { question, path, revision } = answers.find(({ value }) => value === 'Drug')!;
+  const corrected = await reconcile(review.admin, review.path + task, {
+    answers: [{ question, path, baseRevision: revision, value: 'Penicillin' }],
+  });
+  assert.ok(corrected.answers.some(({ value }) => value === 'Penicillin'));
+  assert.doesNotMatch(textOf(await manuscriptOf(review), 'collection'), /We revised/);
+});
+
 test('a correction names the copies that it missed, and the methods say that imported data were revised', async () => {
   const { review, aas, changes, replace } = await updating();
   await replace(aas, 21, 12);

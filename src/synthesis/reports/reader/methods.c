@@ -277,16 +277,22 @@ static bool fills_gap(const struct evd_gold_snapshot *gold, const struct evd_gol
            evd_uuids_match(gold->inputs, previous->inputs);
 }
 
-/* A new note, quote or origin also makes a revision, for example when a successor repeats the arms. */
-static bool changes_value(struct evd_call *call, evd_uuid old_revision, evd_uuid new_revision) {
+/* A revision may only have a new note, quote or origin, as when a successor repeats the arms, or rename an arm. */
+static bool changes_data(struct evd_call *call, const struct evd_gold_snapshot *gold, evd_uuid old_revision,
+                         evd_uuid new_revision) {
     if (evd_uuid_equal(old_revision, new_revision)) return false;
     struct evd_reader_scope scope = evd_reader_scope_inherit(call);
     const struct evd_annotation_revision *before, *after;
+    const struct evd_form_version *form;
+    EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, gold->form, gold->form_version), &form);
     EVD_WANT(call, ANNOTATION_REVISION, old_revision, &before);
     EVD_WANT(call, ANNOTATION_REVISION, new_revision, &after);
     evd_reader_fetch(call);
+    const struct evd_question *asked =
+        form == NULL || before == NULL || after == NULL ? NULL : EVD_LIST_FIND(form->questions, id, after->question);
     const bool is_changed =
-        before == NULL || after == NULL || !evd_values_agree(NULL, &before->value, &after->value, evd_call_arena(call));
+        asked == NULL || ((asked->measures.value != EVD_MEASURE_ARM || asked->kind.value != EVD_QUESTION_UNIT) &&
+                          !evd_values_agree(NULL, &before->value, &after->value, evd_call_arena(call)));
     evd_reader_scope_end(call, &scope);
     return is_changed;
 }
@@ -310,7 +316,7 @@ static bool revises_first_gold(struct evd_call *call, const struct evd_gold_snap
         return true;
     for (size_t i = 0; i < before.count; i++) {
         const struct evd_pin *pin = evd_pins_find(after, before.items[i].context);
-        if (pin == NULL || changes_value(call, before.items[i].revision, pin->revision)) return true;
+        if (pin == NULL || changes_data(call, gold, before.items[i].revision, pin->revision)) return true;
     }
     return false;
 }
