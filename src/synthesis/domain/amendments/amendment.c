@@ -183,8 +183,8 @@ static struct evd_texts outcome_lines(const struct evd_form_version *version, co
     return evd_lines_items(&out);
 }
 
-static evd_uuid label_key(const struct evd_question *question, const struct evd_question_option *option) {
-    return evd_uuid_derive("label", (struct evd_text[]){question->id, option->id, evd_text_trim(option->label)}, 3);
+static evd_uuid option_key(const struct evd_question *question, const struct evd_question_option *option) {
+    return evd_uuid_derive("option", (struct evd_text[]){question->id, option->id}, 2);
 }
 
 void evd_imported_labels_add(struct evd_uuid_map *labels, const struct evd_form_version *version) {
@@ -192,7 +192,7 @@ void evd_imported_labels_add(struct evd_uuid_map *labels, const struct evd_form_
         const struct evd_question *question = &version->questions.items[i];
         for (size_t at = 0; question->measures.value == EVD_MEASURE_LISTED_OUTCOME && at < question->options.count;
              at++)
-            evd_uuid_map_put(labels, label_key(question, &question->options.items[at]), labels);
+            evd_uuid_map_put(labels, option_key(question, &question->options.items[at]), labels);
     }
 }
 
@@ -209,8 +209,8 @@ static void add_renamings(struct evd_change_text *wording, const struct evd_form
             const struct evd_text was = evd_text_trim(option->label), is = evd_text_trim(became->label);
             if (evd_text_equal(was, is)) continue;
             const bool is_imported =
-                imported.keys != NULL && evd_uuid_map_get(imported.keys, label_key(question, option)) != NULL;
-            if (is_imported && !imported.are_planned) continue;
+                imported.keys != NULL && evd_uuid_map_get(imported.keys, option_key(question, option)) != NULL;
+            if (is_imported && !imported.is_explained) continue;
             wording->settings |= 1;
             evd_lines_separate(&wording->summary, " ");
             evd_buffer_print(&wording->summary, "The outcome “" EVD_TEXT_FMT "” was renamed “" EVD_TEXT_FMT "”.",

@@ -50,10 +50,10 @@ struct evd_protocol_change evd_criteria_change(const struct evd_profile_version 
                                                const struct evd_profile_version *after, struct evd_text name,
                                                struct evd_arena *arena);
 
-/* The labels that an import gave its outcomes. Like a default, they are a plan only from EVD_BASIS_PUBLISHED on. */
+/* The outcomes that an import named. Renaming one is an amendment only if somebody has explained it. */
 struct evd_imported_labels {
     const struct evd_uuid_map *keys; /* may be NULL */
-    bool are_planned;
+    bool is_explained;
 };
 
 /** Adds the keys of a version that an import made. */

@@ -167,6 +167,9 @@ START_TEST(a_renamed_outcome_is_neither_removed_nor_added) {
     ck_assert_str_eq(string(change.amendment.summary), "");
     change = evd_outcomes_change(&versions[1], &versions[0], EVD_TEXT("Data"),
                                  (struct evd_imported_labels){.keys = &imported}, arena());
+    ck_assert_str_eq(string(change.amendment.summary), "");
+    change = evd_outcomes_change(&versions[1], &versions[0], EVD_TEXT("Data"),
+                                 (struct evd_imported_labels){.keys = &imported, .is_explained = true}, arena());
     ck_assert_str_eq(string(change.amendment.summary), "The outcome “Knee pain” was renamed “Pain”.");
 }
 END_TEST
