@@ -296,7 +296,7 @@ test('renaming an outcome that the import named is no amendment', async () => {
   );
 });
 
-test('a version makes the imported name of an outcome the plan, and a reference keeps its authors', async () => {
+test('nor is renaming an imported outcome after a version, and a reference keeps its authors', async () => {
   const sheet = 'Study,Authors,Year,Outcome,Mean difference,SE\nLee 2020,"Lee J; Roy A",2020,Pain,-2,1';
   const { review, get } = await importFile(daemon, sheet, { direction: 'lower' });
   await body(review.admin.post(`${review.path}/versions`, { name: 'First' }));
@@ -306,7 +306,8 @@ test('a version makes the imported name of an outcome the plan, and a reference 
   await republish(review, JSON.parse(JSON.stringify(questions).replace('"label":"Pain"', '"label":"Rest pain"')), {
     policy: { completed: 'keepCounted' },
   });
-  assert.equal((await get('/protocol')).amendments[0].summary, 'The outcome “Pain” was renamed “Rest pain”.');
+  assert.deepEqual((await get('/protocol')).amendments, []);
+  assert.doesNotMatch(textOf(await manuscriptOf(review)), /tried and undone|Give the reason/);
   assert.equal(
     (await manuscriptOf(review)).references.find(({ studyId }) => studyId !== undefined)!.text,
     'Lee J, Roy A. Lee 2020.',

@@ -78,7 +78,7 @@ static struct evd_protocol_change compare(const struct history *history, const v
     if (history->in == EVD_IN_PROTOCOL_ENTRY) return evd_question_change(before, after, stated, arena);
     if (history->in == EVD_IN_PROFILE_VERSION) return evd_criteria_change(before, after, history->name, arena);
     return evd_outcomes_change(before, after, history->name,
-                               (struct evd_imported_labels){history->imported_labels, basis >= EVD_BASIS_PUBLISHED},
+                               (struct evd_imported_labels){history->imported_labels, basis == EVD_BASIS_EXPLAINED},
                                arena);
 }
 
