@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { withArmSubgroups, withOwnDirections } from '../../web/src/pages/forms/outcomes.js';
-import { withoutRepeats } from '../../web/src/rules/findings.js';
+import { factOf, withoutRepeats } from '../../web/src/rules/findings.js';
 import type { Question } from '../../web/src/rules/tree.js';
 import { Amending } from '../http/support/amending.js';
 import type { Schemas } from '../http/support/caller.js';
@@ -205,7 +205,7 @@ test('Finalise all takes the arm that a sole reviewer renamed, which stays poole
   const { findings }: Schemas['ReviewChecks'] = await made.get('checks');
   const rows = withoutRepeats(findings.filter(({ kind }) => kind === 'analysis'));
   assert.deepEqual(
-    rows.map(({ detail, analysisCount }) => [detail, analysisCount]),
+    rows.map((row) => [factOf(row), row.analysisCount]),
     [['Waits until its arms are sorted into interventions: Aspirin.', 2]],
   );
 });
