@@ -192,8 +192,8 @@ test('a shared answer that is corrected in another form outdates gold, from then
 test('the stable order keeps each reviewer’s position while corrections swap the labels', async () => {
   const trial = await Trial.extracted(daemon, [{ total: 40 }, { total: 100 }]);
   const [labels, positions] = [new Set<string>(), new Set<number>()];
-  for (let total = 101; total < 140 && labels.size < 2; total++) {
-    await trial.enter(1, { total });
+  for (let total = 100; total < 140 && labels.size < 2; total++) {
+    if (total > 100) await trial.enter(1, { total });
     const { rows, stableOrder } = await body(trial.review.admin.get(`${trial.path}/task`));
     const { candidate } = rows[0]!.values.find(({ value }: any) => value === total);
     labels.add(candidate);

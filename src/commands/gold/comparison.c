@@ -29,38 +29,35 @@ struct comparing {
     struct evd_outcome outcome;
 };
 
-static void read_corrections(struct evd_call *call, struct comparing *state) {
+/*
+ * Labels follow the answers, so a correction can swap them. A session's first version stays. Its id comes from its
+ * author's command, so unlike the session's id, a third person cannot compute it from the list of members.
+ */
+static evd_uuid read_rank(struct evd_call *call, const struct evd_form_session *session) {
+    const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = session->base.id};
+    const struct evd_scan scan = {.index = EVD_INDEX_versions_of_session, .equal = &id, .equal_count = 1, .limit = 1};
+    const struct evd_form_session_version **first = NULL;
+    size_t count = 0;
+    if (session->version_seq > 1) {
+        evd_reader_scan(call, &scan, &first, &count);
+        evd_reader_fetch(call);
+    }
+    return evd_made_id("candidateRank", session->form, count > 0 ? first[0]->base.id : session->current_version, 0);
+}
+
+static void read_sessions(struct evd_call *call, struct comparing *state) {
     struct evd_shared_reader reader = {.form = call->ids.form, .stamp = UINT64_MAX};
     size_t count = state->comparison.candidate_count;
     state->corrections = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_shared_corrections, count);
+    state->ranks = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count);
     for (size_t i = 0; i < count; i++) {
         const struct evd_form_session *session;
         evd_uuid author = state->comparison.candidates[i].author;
         EVD_WANT(call, FORM_SESSION, evd_study_session_id(state->study, call->ids.form, author), &session);
         evd_reader_fetch(call);
-        if (session != NULL) state->corrections[i] = evd_shared_corrections_read(call, &reader, state->study, session);
-    }
-}
-
-/*
- * Labels follow the answers, so a correction can swap them. A session's first version stays. Its id comes from its
- * author's command, so unlike the session's id, a third person cannot compute it from the list of members.
- */
-static void read_ranks(struct evd_call *call, struct comparing *state) {
-    const struct evd_comparison *comparison = &state->comparison;
-    state->ranks = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, comparison->candidate_count);
-    evd_reader_fetch(call); /* a scan allows no pending read */
-    for (size_t i = 0; i < comparison->candidate_count; i++) {
-        const struct evd_value session = {
-            .kind = EVD_VALUE_UUID,
-            .uuid = evd_study_session_id(state->study, call->ids.form, comparison->candidates[i].author)};
-        const struct evd_scan scan = {
-            .index = EVD_INDEX_versions_of_session, .equal = &session, .equal_count = 1, .limit = 1};
-        const struct evd_form_session_version **first;
-        size_t count;
-        evd_reader_scan(call, &scan, &first, &count);
-        evd_reader_fetch(call);
-        if (count > 0) state->ranks[i] = evd_made_id("candidateRank", comparison->task, first[0]->base.id, 0);
+        if (session == NULL) continue;
+        state->ranks[i] = read_rank(call, session);
+        state->corrections[i] = evd_shared_corrections_read(call, &reader, state->study, session);
     }
 }
 
@@ -129,9 +126,8 @@ static void comparison_read(struct evd_call *call) {
         call, (struct evd_resolution_source){.study = state->study, .form = state->form, .draft = state->draft}, shown);
     evd_resolution_refresh(&state->based, evd_call_arena(call));
     evd_compare_pruned(&state->comparison, &state->based.resolution, evd_call_arena(call));
-    read_ranks(call, state);
     want_authors(call, state);
-    read_corrections(call, state);
+    read_sessions(call, state);
     if (!has_seen_inputs(state, task))
         evd_earlier_gold_offer(call, state->study, &state->comparison, &state->based.resolution);
 }
