@@ -72,6 +72,8 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await sees(page, '1 rating is outdated');
   await visit(page, 'Checks');
   await click(page, 'Review the rating');
+  await sees(page.getByRole('dialog'), 'Joined the analysis:');
+  await page.keyboard.press('Escape');
   await sees(row(page, 'Death'), 'Moderate (outdated)');
   await audit(page, 'findings-outdated');
   await openRating(page, 'Death');

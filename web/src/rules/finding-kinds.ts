@@ -7,7 +7,7 @@ export type Finding = Schemas['ReviewFinding'];
 export type Fix = { label: string; path?: string; needsAdmin?: boolean };
 
 /** The ids that a finding has. One that holds all further findings of its kind has only studies. */
-type Ids = { key: string; study?: string; stage?: string; analysis?: string };
+type Ids = { key: string; study?: string; stage?: string; analysis?: string; table?: string; row?: string };
 
 type Entry = { label: string; fix: (ids: Ids) => Fix };
 
@@ -54,7 +54,10 @@ const inStage =
 
 const correctNumber = inComparison('Correct the number');
 const defineAnalysis = page('Define an analysis', 'analyses/proposals');
-const reviewRating = page('Review the rating', 'findings');
+const reviewRating = ({ table, row }: Ids): Fix => ({
+  label: 'Review the rating',
+  path: table && row ? `findings?table=${table}&rate=${encodeURIComponent(row)}` : 'findings',
+});
 const checkPairs = adminPage('Check the pairs', 'duplicates');
 const openDiagram = page('Open the diagram', 'prisma');
 const editAnalysis = inEditor('Edit the analysis');
@@ -242,4 +245,11 @@ export const areaOf = (finding: Finding): string | undefined => entryOf(finding)
 
 /** `stage` is the finding's own, or one of its form. A fix that takes one study begins with the first. */
 export const fixOf = (finding: Finding, stage?: string): Fix | undefined =>
-  entryOf(finding)?.fix({ key: finding.key, stage, study: finding.studies[0]?.id, analysis: finding.analysisId });
+  entryOf(finding)?.fix({
+    key: finding.key,
+    stage,
+    study: finding.studies[0]?.id,
+    analysis: finding.analysisId,
+    table: finding.tableId,
+    row: finding.rowId,
+  });
