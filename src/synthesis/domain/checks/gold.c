@@ -15,8 +15,8 @@
 #include "evidenced/synthesis/domain/checks/other_forms.h"
 #include "evidenced/synthesis/domain/checks/registrations.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
+#include "synthesis/domain/checks/appraisals.h"
 #include "synthesis/domain/checks/detail.h"
-#include "synthesis/domain/checks/variants.h"
 
 #include <assert.h>
 

@@ -1,6 +1,6 @@
 /* A study's risk of bias: a domain that its design needs and its tool lacks, and an overall that is too mild. Pure. */
-#ifndef SYNTHESIS_DOMAIN_CHECKS_VARIANTS_H
-#define SYNTHESIS_DOMAIN_CHECKS_VARIANTS_H
+#ifndef SYNTHESIS_DOMAIN_CHECKS_APPRAISALS_H
+#define SYNTHESIS_DOMAIN_CHECKS_APPRAISALS_H
 
 #include "evidenced/synthesis/domain/checks/checks.h"
 #include "evidenced/synthesis/domain/results/form_study.h"

@@ -1,6 +1,7 @@
-#include "synthesis/domain/checks/variants.h"
+#include "synthesis/domain/checks/appraisals.h"
 
 #include "evidenced/synthesis/domain/appraisal/shipped.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
 #include "synthesis/domain/checks/detail.h"
 
 /* The nearest answer to the form's question on the design. May be empty. */
@@ -44,8 +45,7 @@ void evd_check_variants(struct evd_checks *checks, const struct evd_result_form 
     }
 }
 
-/* Judgements of one level differ only by the tool's words. 0: no risk is stated. As in the console's overall-bias.ts.
- */
+/* Judgements of one level differ only by the tool's words. 0: no risk is stated. The console has the same table. */
 static const int levels[EVD_JUDGEMENTS] = {
     [EVD_JUDGEMENT_LOW] = 1,      [EVD_JUDGEMENT_SOME_CONCERNS] = 2,  [EVD_JUDGEMENT_UNCLEAR] = 2,
     [EVD_JUDGEMENT_MODERATE] = 2, [EVD_JUDGEMENT_NO_INFORMATION] = 2, [EVD_JUDGEMENT_HIGH] = 3,
