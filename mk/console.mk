@@ -111,7 +111,7 @@ check-example check-console check-console-full check-console-firefox check-caddy
 	@$(ESBUILD) --platform=node --packages=external --splitting --sourcemap '--entry-names=[name]' --outdir=$(CONSOLE_CHECK)/tests $(CONSOLE_TESTS)
 	@$(RUN_NODE) $(CONSOLE_CHECK)/tests
 
-PICTURED = analyses example ranking reader_page versions full/grid full/outcome_tables full/recipes
+PICTURED = analyses example guided_appraisal ranking reader_page versions full/grid full/outcome_tables full/recipes
 
 # guide-pictures: take the pictures in docs/guide from the main story, with the sample studies; needs pngquant
 guide-pictures:

@@ -115,6 +115,7 @@ async function correct(page: Page) {
   await sees(page, '1 problem to fix');
   await sees(page, 'An SD may be a standard error');
   await audit(page, 'example-checks');
+  await picture(page, 'checks', 420, 1366);
   await click(page, 'Correct the number');
   await sees(page, 'Correct the final answers');
   await sees(page, 'The quote says standard error');

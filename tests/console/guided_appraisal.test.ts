@@ -10,7 +10,7 @@ import { FormTree, type Question } from '../../web/src/rules/tree.js';
 import { upload } from '../http/support/full_texts.js';
 import { body } from '../http/support/screening.js';
 import { editTool } from './appraisal.js';
-import { asksBeforeClosing, audit, click, question, sees } from './browser.js';
+import { asksBeforeClosing, audit, click, picture, question, sees } from './browser.js';
 import { open, setUpStories, story } from './stories.js';
 import { trial } from './tables.js';
 import { SERVED } from './templates.js';
@@ -141,6 +141,8 @@ const ENVELOPES = 'Each pharmacy kept a box of sealed envelopes, and the pharmac
 
 story('a reviewer quotes a passage before she judges, and follows the team’s own tips', async () => {
   const { review, ada, show } = await trial(ROB2);
+  await body(review.admin.post(`${review.path}/stages/${review.stage}/name`, { name: 'Data extraction' }));
+  await body(ada.ask('PUT', '/v1/me', { body: { name: 'Ada' } }));
   const page = await show(ada, 'extract');
   await sees(page, 'Follow one patient from consent');
   await sees(page, 'Passages appear here when a PDF is open.');
@@ -168,6 +170,7 @@ story('a reviewer quotes a passage before she judges, and follows the team’s o
   await audit(page, 'guided-appraisal');
   const judge = (at: number, name: string) => page.getByRole('radio', { name, exact: true }).nth(at).check();
   await judge(0, 'High');
+  await picture(page, 'appraisal', 768, 1366);
   for (const key of Array(3).fill(['Enter', 'Space']).flat()) await page.keyboard.press(key);
   assert.equal(await page.getByRole('radio', { name: 'Low', checked: true }).count(), 3);
   await click(question(page, 'Choice of the reported result'), 'More judgements');
