@@ -113,7 +113,7 @@ check-example check-console check-console-full check-console-firefox check-caddy
 
 PICTURED = analyses example guided_appraisal ranking reader_page versions full/grid full/outcome_tables full/recipes
 
-# guide-pictures: take the pictures in docs/guide from the main story, with the sample studies; needs pngquant
+# guide-pictures: take the pictures in docs/guide from the main story, with the sample studies; needs pngquant and fonts-liberation
 guide-pictures:
 	@rm -rf $(BUILD)/pictures && mkdir -p $(BUILD)/pictures
 	@$(MAKE) --no-print-directory check-console EVIDENCED_TEST_DATA= PICTURES=$(BUILD)/pictures \
