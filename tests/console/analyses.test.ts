@@ -56,10 +56,7 @@ story('a plot takes two clicks and its source a third, and it follows a correcti
 });
 
 story('two clicks lead from the Overview to the protocol’s analysis, and a later arm joins with one', async () => {
-  const template = listing({
-    Death: { type: 'events', event: { name: 'death', is: 'unwanted' } },
-    Stroke: { type: 'events', event: { name: 'stroke', is: 'unwanted' } },
-  });
+  const template = listing({ Death: { type: 'events', event: { name: 'death', is: 'unwanted' } } });
   const { review, page, add } = await analysedReview({ template });
   const statements = { kind: 'intervention', subjects: 'people', intervention: 'SGLT2 inhibitors' };
   await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements }));
@@ -103,14 +100,6 @@ story('two clicks lead from the Overview to the protocol’s analysis, and a lat
   await sees(page, '2 interventions');
   await click(page, 'Save');
   await pooled(page, '5 studies');
-
-  await add({ Fox: { ...deaths('1 year', { Ertugliflozin: 2, Placebo: 6 }), outcome: { listed: 'o1' } } });
-  await visit(page, 'Overview');
-  await page.reload();
-  await sees(page, '1 outcome has final results, but no analysis');
-  await audit(page, 'overview-unanalysed');
-  await page.getByRole('link', { name: 'Analyse “Stroke”' }).click();
-  await sees(page.locator('.protocol-proposal', { hasText: 'Stroke' }), 'Fox 2020');
 });
 
 story('the proposal lists every arm that it would group, also one of a study without its outcome', async () => {

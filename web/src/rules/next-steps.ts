@@ -10,16 +10,9 @@ type Facts = {
   mayEditProtocol: boolean;
   /** Undefined while it loads or is hidden. */
   summary?: Schemas['GradeSummary'];
-  /** The listed outcomes that have final results, but no analysis. */
-  unanalysed?: string[];
 };
 
-export function suggestionsOf({
-  overview: { steps, review, todo },
-  mayEditProtocol,
-  summary,
-  unanalysed = [],
-}: Facts): Suggestion[] {
+export function suggestionsOf({ overview: { steps, review, todo }, mayEditProtocol, summary }: Facts): Suggestion[] {
   const analyses = steps.find(({ kind }) => kind === 'analyses');
   const hasFinalAnswers = steps.some(({ kind, done }) => kind === 'comparison' && done > 0);
   const isScoping = review?.kind === 'scoping';
@@ -40,12 +33,6 @@ export function suggestionsOf({
         detail: isScoping ? 'tables, charts and an evidence map' : 'a meta-analysis, counts or themes',
         path: 'analyses',
       },
-    unanalysed[0] !== undefined && {
-      topic: 'results',
-      label: `Analyse “${unanalysed[0]}”`,
-      detail: `${count(unanalysed.length, 'outcome has', 'outcomes have')} final results, but no analysis`,
-      path: `analyses/proposals?outcome=${encodeURIComponent(unanalysed[0])}`,
-    },
     (unrated > 0 || hasNoTable) && {
       topic: 'certainty',
       label: 'Rate the certainty',

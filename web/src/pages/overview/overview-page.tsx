@@ -21,26 +21,18 @@ import { StuckWork } from './stuck-work';
 import { TeamNotes } from './team-notes';
 import { TodoList } from './todo-list';
 import { useMainResult } from './use-main-result';
-import { useUnanalysed } from './use-unanalysed';
 
 type Props = { overview: Schemas['Overview'] };
 
 function ResultAndTodo({ overview }: Props) {
   const { archived, hasRole, stages } = useProject();
   const { steps, todo } = overview;
-  const hasAnalyses = steps.some(({ kind, total }) => kind === 'analyses' && total > 0);
-  const { loading, isHidden, toggle } = useMainResult(hasAnalyses);
-  const isIdle =
-    overview.complete && todo.every(({ step }) => step === 'checks') && (isHidden || Boolean(loading?.value));
-  const unanalysed = useUnanalysed(hasAnalyses && isIdle && !archived);
+  const { loading, isHidden, toggle } = useMainResult(
+    steps.some(({ kind, total }) => kind === 'analyses' && total > 0),
+  );
   const stopOffers = useCanStop(stages);
   const isFinal = todo.length === 0 && steps.some(({ kind, state }) => kind === 'checks' && state === 'done');
-  const suggestions = suggestionsOf({
-    overview,
-    mayEditProtocol: hasRole('admin'),
-    summary: loading?.value?.summary,
-    unanalysed,
-  });
+  const suggestions = suggestionsOf({ overview, mayEditProtocol: hasRole('admin'), summary: loading?.value?.summary });
   return (
     <>
       <div class="halves">

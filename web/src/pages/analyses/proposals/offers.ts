@@ -10,13 +10,12 @@ const LONGEST_NAME = 40;
 
 /**
  * Proposals of one study are folded away, unless there are no others. So are the narrower proposals of an outcome
- * whose protocol's analysis is shown. Those of the outcome that the user came for are shown whatever their size.
+ * whose protocol's analysis is shown.
  */
-export function offersOf({ proposals, protocol }: Survey, wanted?: string) {
+export function offersOf({ proposals, protocol }: Survey) {
   const planned = protocol?.proposals ?? [];
   const poolsAny = [...planned, ...proposals].some(({ studyCount }) => studyCount > 1);
-  const isShown = ({ studyCount, definition }: Pick<Schemas['AnalysisProposal'], 'studyCount' | 'definition'>) =>
-    studyCount > 1 || !poolsAny || (wanted !== undefined && sameName(definition.outcomes[0], wanted));
+  const isShown = ({ studyCount }: { studyCount: number }) => studyCount > 1 || !poolsAny;
   const first = planned.filter(isShown);
   const isCovered = ({ definition: { formId, outcomes } }: Schemas['AnalysisProposal']) =>
     first.some(({ definition }) => definition.formId === formId && sameName(definition.outcomes[0], outcomes[0]));
