@@ -78,14 +78,32 @@ START_TEST(systemd_is_told_that_the_disk_is_full_and_when_it_is_not) {
 }
 END_TEST
 
+/*
+ * A job's commit can take the fault first. The Save is then refused while the store reopens, so the fault is set again.
+ */
+static int save_with_failed_sync(const char *key, struct evd_reply *ret_reply) {
+    for (unsigned tries = 1;; tries++) {
+        atomic_store(&disk->rules[FAULTFS_SYNC].error, 5 /* EIO */);
+        atomic_store(&disk->rules[FAULTFS_SYNC].failed, 0);
+        atomic_store(&disk->rules[FAULTFS_SYNC].fail, 1);
+        int status = desk_save(&desk, 0, 0, key, "", 3, "kept", ret_reply);
+        if (status != 503 || tries == 3) return status;
+        assert_outcome(ret_reply, 503, "StoreUnavailable");
+        char other[EVD_UUID_TEXT_BYTES + 1];
+        (void)evd_test_uuid(other);
+        do
+            evd_reply_done(ret_reply);
+        while (desk_save(&desk, 1, tries, other, "", 2, "kept", ret_reply) == 503);
+        evd_reply_done(ret_reply);
+    }
+}
+
 /* The write whose sync failed may or may not be there after reopening; the caller learns which, and a retry agrees. */
 START_TEST(a_failed_sync_poisons_reopens_and_resolves_by_the_ledger) {
     char key[EVD_UUID_TEXT_BYTES + 1];
     struct evd_reply reply, again, metrics;
     open_desk();
-    atomic_store(&disk->rules[FAULTFS_SYNC].error, 5 /* EIO */);
-    atomic_store(&disk->rules[FAULTFS_SYNC].fail, 1);
-    int status = desk_save(&desk, 0, 0, evd_test_uuid(key), "", 3, "kept", &reply);
+    int status = save_with_failed_sync(evd_test_uuid(key), &reply);
     ck_assert_int_eq(atomic_load(&disk->rules[FAULTFS_SYNC].failed), 1);
     ck_assert_msg(status == 200, "%d %s", status, reply.body);
     ck_assert_int_eq(desk_save(&desk, 0, 0, key, "", 3, "kept", &again), 200);
