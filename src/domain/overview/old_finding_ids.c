@@ -22,9 +22,7 @@ void evd_old_id_add(evd_uuid *old_id, const struct evd_checklist_case *observed)
 
 const evd_uuid *evd_old_groups_add(struct evd_uuid_map *groups, const struct evd_checklist_case *observed) {
     if (!evd_checklist_kinds[observed->kind].is_grouped) return NULL;
-    const evd_uuid group = digest_of(observed, true);
-    evd_uuid *old_id = evd_uuid_map_get(groups, group);
-    if (old_id == NULL) evd_uuid_map_put(groups, group, old_id = EVD_NEW(groups->arena, evd_uuid));
+    evd_uuid *old_id = EVD_UUID_MAP_ENSURE(groups, digest_of(observed, true), evd_uuid);
     evd_old_id_add(old_id, observed);
     return old_id;
 }

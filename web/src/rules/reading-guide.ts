@@ -13,10 +13,13 @@ export const GUIDE_LIMITS = { tips: 5, tipLength: 200, terms: 50, termLength: 60
 
 const whole = ({ tips = [], terms = [] }: Schemas['ReadingGuide'] = {}): Guide => ({ tips, terms });
 
-/** Found by the item's id, so that the forms of earlier releases have it too. A copy's id ends in `_2` or the like. */
+/** A tool or item that a form has twice gets a number after its id: `rob2_2` is a copy of `rob2`. */
+export const originalId = (id: string): string => id.replace(/_\d+$/, '');
+
+/** The shipped tips and terms are looked up by the item's id, so a form that stores none has them too. */
 export function shippedGuide(itemId: string, catalogue: ShippedTool[]): Guide {
   const find = (wanted?: string) => catalogue.flatMap(({ items }) => items).find(({ id }) => id === wanted);
-  const item = find(itemId.replace(/_\d+$/, ''));
+  const item = find(originalId(itemId));
   return whole(item?.guide ?? find(item?.guideOf)?.guide);
 }
 

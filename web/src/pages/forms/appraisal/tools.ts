@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { isReasonFor, toolQuestions, type ShippedTool } from '../../../rules/appraisal';
 import { judgesBias } from '../../../rules/outcome-table';
+import { originalId } from '../../../rules/reading-guide';
 import { FormTree, type Option, type Question } from '../../../rules/tree';
 import { containerOf, inOrder, provisionalId, remove } from '../edit';
 
@@ -300,8 +301,10 @@ export function withShippedTool(questions: Question[], shipped: ShippedTool, cat
   return { tool, displaced, questions: displaced.reduce(withCondition, withTool(questions, tool)) };
 }
 
-/** A copy's id ends in `_2` or the like. */
-const isCopyOf = ({ id, shippedId }: Tool, original?: string) => (id || shippedId)?.replace(/_\d+$/, '') === original;
+function isCopyOf({ id, shippedId }: Tool, original?: string): boolean {
+  const own = id || shippedId;
+  return (own && originalId(own)) === original;
+}
 
 /** The variants whose designs the form still gives to the tool that they are variants of. */
 export function missingVariants(questions: Question[], catalogue: ShippedTool[]): ShippedTool[] {
