@@ -84,6 +84,32 @@ START_TEST(a_version_whose_file_is_damaged_is_not_served_and_verify_finds_it) {
 }
 END_TEST
 
+START_TEST(external_steps_of_one_millisecond_are_exported_in_the_order_of_their_recording) {
+    enum { STEPS = 9 };
+    house_open(&house, 0);
+    house_furnish(&house, 1, 2);
+    const struct evd_ids ids = {.project = house.project};
+    char text[64];
+    house.clock.wall_ms++; /* past the stamps of the fixture */
+    for (unsigned i = 0; i < STEPS; i++) {
+        (void)snprintf(text, sizeof text, "{\"kind\":\"excluded\",\"count\":1,\"reason\":\"Reason %u\"}", i);
+        struct reply reply =
+            ask_ok(&house, &evd_command_record_external_step, ids, house.admin, command_id(5200 + i), text);
+        reply_done(&reply);
+    }
+    struct streamed file = ask_streamed(&house, &evd_command_export_excluded_csv, ids, house.admin, EVD_LIMIT_PAGE);
+    const char *rest = file.bytes;
+    for (unsigned i = 0; i < STEPS; i++) {
+        (void)snprintf(text, sizeof text, "Reason %u", i);
+        rest = strstr(rest, text);
+        ck_assert_msg(rest != NULL, "%s is out of order in\n%s", text, file.bytes);
+    }
+    streamed_done(&file);
+    house_close(&house);
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: reports", a_flow_holds_one_page_of_records_at_a_time,
               verify_finds_a_changed_count_and_a_changed_or_lost_study_list,
-              a_version_whose_file_is_damaged_is_not_served_and_verify_finds_it)
+              a_version_whose_file_is_damaged_is_not_served_and_verify_finds_it,
+              external_steps_of_one_millisecond_are_exported_in_the_order_of_their_recording)

@@ -123,7 +123,7 @@ static evd_uuid narrative_result(int study_count) {
 /* A narrative's result needs no studies. Changing it outdates the rating, so that its author can confirm it. */
 static void run_grade(struct run *run) {
     /* A row may claim only included studies, so raising its count also counts the flow. */
-    step(run, &evd_command_record_external_step, 0, 4, json_of("{'kind':'previousStudies','count':2}"));
+    step(run, &evd_command_record_external_step, 0, 5, json_of("{'kind':'previousStudies','count':2}"));
     step(run, &evd_command_create_grade_table, 0, 46, json_of("{" GRADE_TABLE "}", 1, quote(run->ids.analysis).text));
     run->ids.table = imports_id(&run->last, "id");
     step(run, &evd_command_rate_certainty, 0, 11,
@@ -188,7 +188,7 @@ static void run_reports(struct run *run) {
     step(run, &evd_command_list_impact, 0, 3, NULL);
     run->ids.operation = evd_uuid_nil();
     step(run, &evd_command_set_retrieval, 1, 14, screening_body(&evd_command_set_retrieval));
-    step(run, &evd_command_record_external_step, 0, 4, json_of("{'kind':'duplicates','count':1}"));
+    step(run, &evd_command_record_external_step, 0, 5, json_of("{'kind':'duplicates','count':1}"));
     step(run, &evd_command_list_external_steps, 0, 3, NULL);
     step(run, &evd_command_get_flow, 0, 24, NULL);
     step(run, &evd_command_get_flow_svg, 0, 8, NULL); /* these three reuse the count */

@@ -92,12 +92,24 @@ struct step_reads {
     const struct evd_external_step *superseded, *correction;
 };
 
+/* Reports list steps in the order of their stamps. Within a millisecond, a stamp only exceeds those that were read. */
+static void read_steps_of_this_millisecond(struct evd_call *call) {
+    const struct evd_value now = {.kind = EVD_VALUE_TIME, .i64 = call->now_ms};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_external_steps, .equal = &now, .equal_count = 1, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    const struct evd_external_step *const *steps;
+    (void)evd_reader_scan_all(call, scan, &steps);
+}
+
 static void step_read(struct evd_call *call) {
     const struct evd_external_step_request *request = call->request;
     struct step_reads *state = EVD_CALL_STATE(call, step_reads);
-    if (evd_uuid_is_nil(request->supersedes)) return;
-    EVD_WANT(call, EXTERNAL_STEP, request->supersedes, &state->superseded);
-    EVD_WANT(call, EXTERNAL_STEP, evd_step_correction_id(call, request->supersedes), &state->correction);
+    if (!evd_uuid_is_nil(request->supersedes)) {
+        EVD_WANT(call, EXTERNAL_STEP, request->supersedes, &state->superseded);
+        EVD_WANT(call, EXTERNAL_STEP, evd_step_correction_id(call, request->supersedes), &state->correction);
+    }
+    evd_reader_fetch(call);
+    read_steps_of_this_millisecond(call);
 }
 
 static struct evd_outcome step_refuse(struct evd_call *call) {
