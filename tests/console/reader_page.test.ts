@@ -24,7 +24,7 @@ async function downloadFromExample(page: Page, directory: string): Promise<Buffe
     await click(page, 'Sign in as Ada (fictional)');
     await click(page, 'Self-management for adults with asthma (fictional example)');
     await visit(page, 'Protocol');
-    await sees(page, 'Adults with asthma');
+    await sees(page, 'Usual care, with or without a leaflet');
     await picture(page, 'protocol', 760, 1366);
     await visit(page, 'Summary of findings');
     await sees(page, 'probably reduces the risk of exacerbations');
