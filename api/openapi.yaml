@@ -39519,8 +39519,8 @@ components:
           description: The result without them in words, also of each subtotal if there is no total.
     AnalysisRole:
       type: string
-      description: A `main` analysis is in the paper's text, and is proposed for the summary of findings. The others get a
-        sentence there, and are in the supplement. `other` is for a further outcome or comparison.
+      description: A `main` analysis is in the paper's text, and is proposed for the summary of findings. The others get a row
+        in a table there, and their plots are in the supplement. `other` is for a further outcome or comparison.
       enum:
         - main
         - subgroup
@@ -39530,8 +39530,8 @@ components:
       type:
         - string
         - "null"
-      description: A `main` analysis is in the paper's text, and is proposed for the summary of findings. The others get a
-        sentence there, and are in the supplement. `other` is for a further outcome or comparison.
+      description: A `main` analysis is in the paper's text, and is proposed for the summary of findings. The others get a row
+        in a table there, and their plots are in the supplement. `other` is for a further outcome or comparison.
       enum:
         - main
         - subgroup

@@ -12,8 +12,8 @@ enums:
   analysis_totals: A total and the subgroups' subtotals, only the subtotals, or neither.
   shared_control: "`divided` gives each of the study's rows an equal part of the control. `combined` shows all of it in each row, and combines the study's arms for the total; the subgroups are then not tested."
   analysis_role: >-
-    A `main` analysis is in the paper's text, and is proposed for the summary of findings. The others get a sentence there, and are in
-    the supplement. `other` is for a further outcome or comparison.
+    A `main` analysis is in the paper's text, and is proposed for the summary of findings. The others get a row in a table there, and
+    their plots are in the supplement. `other` is for a further outcome or comparison.
   row_order: By the study's label or year, by effect, or the heaviest first.
   unanswered_rule: Whether a study, experiment or arm without the answer is in a restricted analysis.
   trim_fill_estimator: How trim and fill counts the missing results. `L0` uses all ranks, and `R0` the run of the most extreme ones.

@@ -21,7 +21,7 @@ export function RoleSelect({ result }: { result: Result }) {
     <>
       <Select
         label="Role in the paper"
-        hint="Main analyses are in the text, and are proposed for the summary of findings. The others get a sentence, and go to the supplement."
+        hint="Main analyses are in the text, and are proposed for the summary of findings. The others get a row in a table, and their plots go to the supplement."
         value={roleOf(definition)}
         options={Object.entries(ROLE_NAMES) as [Role, string][]}
         onChange={(role) => run(() => update({ role }))}
