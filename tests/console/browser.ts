@@ -134,20 +134,36 @@ export const PLACES: Record<string, string[]> = {
 const linkTo = (scope: Locator, name: string) =>
   scope.getByRole('link', { name: new RegExp(`^\\s*${name}\\s*([\\d,]+)?\\s*$`), includeHidden: true });
 
+/** Clicks, and waits until the last page is gone. The address changes at once, but the router hears of it later. */
+async function leaveBy(control: Locator): Promise<void> {
+  const page = control.page();
+  const heard = await page.evaluateHandle(() => {
+    const last = { href: location.href };
+    addEventListener('hashchange', ({ newURL }) => (last.href = newURL));
+    return last;
+  });
+  await control.click();
+  await agreeIfAsked(page);
+  await heard
+    .evaluate(async ({ href }) => {
+      if (href !== location.href) await new Promise((done) => addEventListener('hashchange', done));
+    })
+    // A reload destroys the handle, and the last page with it.
+    .catch(() => {});
+}
+
 /** Opens the first match of the jump-to search that has this name. */
 export async function jumpTo(page: Page, text: string, name = text): Promise<void> {
   await click(page, 'Jump to a study, analysis or page');
   await page.getByRole('combobox', { name: 'Study, analysis or page' }).fill(text);
-  await page.getByRole('option', { name }).first().click();
-  await agreeIfAsked(page);
+  await leaveBy(page.getByRole('option', { name }).first());
   await page.getByRole('dialog', { name: 'Jump to' }).waitFor({ state: 'detached' });
 }
 
 async function followInFrame(link: Locator): Promise<void> {
   await link.waitFor({ state: 'attached' });
   if (!(await link.isVisible())) await click(link.page(), 'Menu');
-  await link.click();
-  await agreeIfAsked(link.page());
+  await leaveBy(link);
 }
 
 /** Opens a menu entry or one of its pages as a person does. */
