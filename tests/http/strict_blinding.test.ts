@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { until } from './locks/cluster.js';
 import { archive } from './support/archive.js';
 import type { Caller, Reply, Schemas } from './support/caller.js';
 import { parseRecords } from './support/csv.js';
@@ -24,12 +23,8 @@ after(() => daemon.done());
 async function pair({ strict = true, order = 'random' } = {}) {
   const review = await Review.ready(daemon, 2);
   const { admin: ada, path } = review;
-  // Work from the same millisecond as a change of roles has no order against it, so the daemon assumes the worse.
-  async function setRoles(person: Caller, ...roles: Schemas['Role'][]) {
-    await body(ada.post(`${path}/members`, { investigatorId: person.id, roles }));
-    const changedBy = Date.now();
-    await until('a later millisecond', async () => Date.now() > changedBy);
-  }
+  const setRoles = (person: Caller, ...roles: Schemas['Role'][]) =>
+    body(ada.post(`${path}/members`, { investigatorId: person.id, roles }));
   if (strict) await body(ada.post(`${path}/blinding`, { blinding: 'strict' }));
   await setRoles(ada, 'admin', 'reviewer');
   const ben = await review.member('reviewer', 'reconciler');

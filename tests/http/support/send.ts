@@ -4,6 +4,12 @@ import type { Answer } from './contract.js';
 
 const agent = new Agent({ keepAlive: true });
 const decoder = new TextDecoder();
+let lastWriteMs = 0;
+
+/** Commands of one millisecond have no order unless one reads the other's records. No person is that fast, but a test is. */
+function leaveMillisecondOfLastWrite(): void {
+  while (Date.now() === lastWriteMs);
+}
 
 function headersOf({ rawHeaders }: IncomingMessage): Headers {
   const headers = new Headers();
@@ -18,10 +24,13 @@ export function send(
   headers: Record<string, string>,
   body?: string | Uint8Array,
 ): Promise<Answer> {
+  const isWrite = method === 'POST' || method === 'DELETE';
+  if (isWrite) leaveMillisecondOfLastWrite();
   return new Promise((resolve, reject) => {
     const fail = (cause: Error) => reject(new TypeError(`${method} failed: ${cause.message}`, { cause }));
     const length = body === undefined ? {} : { 'Content-Length': Buffer.byteLength(body) };
     const sent = request(url, { method, headers: { ...length, ...headers }, agent }, (response) => {
+      if (isWrite) lastWriteMs = Date.now();
       const pieces: Buffer[] = [];
       const finish = () =>
         resolve({
