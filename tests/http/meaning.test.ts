@@ -328,11 +328,11 @@ const SWAPPED = [named(death, 'Cure'), named(cure, 'Death')];
 test('after a swap, a judgement stays when its name gets a capital, and when the lead corrects it', async () => {
   const { made, risks } = await judgedTrial([...typed('death', 'High'), ...typed('cure', 'Low')]);
   await made.list(SWAPPED);
-  await made.correctFinal(0, 'assessed', { death: 'Death' });
+  await made.correctFinal(0, { assessed: { death: 'Death' } });
   assert.deepEqual(await risks(), ['High', 'Low']);
   await made.correct(0, { assessed: { death: 'Death', cure: 'Cure' } });
   assert.deepEqual(await risks(), ['High', 'Low']);
-  await made.correctFinal(0, 'assessed', { Death: 'Cure', Cure: 'Death' });
+  await made.correctFinal(0, { assessed: { Death: 'Cure', Cure: 'Death' } });
   assert.deepEqual(await risks(), ['High', 'Low']);
 });
 
@@ -387,7 +387,7 @@ test('a version between two swaps has no changes, also when the other outcome is
 test('equal judgements stay when the lead gives them their outcomes’ new names', async () => {
   const { made, risks } = await judgedTrial([...typed('Death', 'Low'), ...typed('Cure', 'Low')]);
   await made.list([named(death, 'Mortality'), named(cure, 'Death')]);
-  await made.correctFinal(0, 'assessed', { Death: 'Mortality', Cure: 'Death' });
+  await made.correctFinal(0, { assessed: { Death: 'Mortality', Cure: 'Death' } });
   assert.deepEqual(await risks(), ['Low', 'Low']);
 });
 
@@ -578,17 +578,20 @@ test('an arm with another name and other numbers is another treatment, until som
     counts({ listed: 'b' }, 60, 40),
     counts({ outcome: 'Rash' }, 7, 8),
   );
-  const made = await Meanings.of(daemon, [death, cure], [both, both]);
+  const made = await Meanings.of(daemon, [death, cure], [both, both, both]);
   await made.sortArms(['Drug'], ['Placebo']);
   const id = await made.analyse('Death', 'RR');
   await made.renameArms(0, { Drug: 'Drug 10 mg' }, { 20: 21 });
   await made.renameArms(1, { Drug: 'Surgery' }, { 20: 5, 60: 90, 7: 2 });
-  assert.deepEqual(reasonsOf(await pooled(made.review, id)), ['pooled', 'unsortedArm']);
+  assert.deepEqual(reasonsOf(await pooled(made.review, id)), ['pooled', 'unsortedArm', 'pooled']);
   assert.equal((await made.findings('analysis')).length, 1);
   assert.deepEqual(
     (await proposed(made.review)).arms.filter((arm) => arm.new).map(({ name }) => name),
     ['Surgery'],
   );
+
+  await made.correctFinal(2, { arm: { Drug: 'Diet' }, events: { 20: 5, 60: 90, 7: 2 } });
+  assert.deepEqual(reasonsOf(await pooled(made.review, id)), ['pooled', 'unsortedArm', 'unsortedArm']);
 });
 
 test('only a study of the comparison, whose reviewers were asked for the outcome, lacks it', async () => {

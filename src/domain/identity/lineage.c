@@ -36,8 +36,7 @@ struct evd_lineage evd_lineage_stored(const struct evd_published_gold *gold, con
 }
 
 /* Of several reviewers who typed a name, the last one dates it. If none did, the reconciler gave it. */
-static void add_origins(struct evd_lineage *lineage, const struct evd_comparison *comparison, int64_t previous_ms,
-                        struct evd_arena *arena) {
+static void add_origins(struct evd_lineage *lineage, const struct evd_comparison *comparison, struct evd_arena *arena) {
     const struct evd_uuid_map index = index_by_context(lineage, arena);
     for (const struct evd_candidate *each = comparison->candidates;
          each < comparison->candidates + comparison->candidate_count; each++)
@@ -55,7 +54,7 @@ static void add_origins(struct evd_lineage *lineage, const struct evd_comparison
                                                 evd_answer_context(own->question, own->path.items, own->path.count), 0);
             const int64_t typed_ms = evd_stamp_ms(own->base.stamp);
             EVD_LIST_PUT(arena, instance->origins, NULL, &origin);
-            if (typed_ms < previous_ms) EVD_LIST_PUT(arena, facts->unrenamed, NULL, &origin);
+            if (facts->is_arm) EVD_LIST_PUT(arena, facts->typed_names, NULL, &own->value.text);
             if (!facts->is_open || !names_agree(own->value.text, instance->name, arena)) continue;
             if (facts->earlier_seq == 0 || typed_ms < facts->earlier_ms) {
                 facts->earlier_ms = typed_ms;
@@ -87,12 +86,17 @@ static bool may_be_one_arm(const struct evd_instance_facts *a, const struct evd_
            (fewer == 0 || 2 * count_shared(a->results, b->results) > fewer);
 }
 
-/* A reviewer still has the arm as it was published. So a person has said that the new name is of that same arm. */
-static bool is_declared_same(const struct evd_instance_facts *facts, const struct evd_gold_instance *ancestor) {
-    for (size_t i = 0; i < facts->unrenamed.count; i++)
-        for (size_t at = 0; at < ancestor->origins.count; at++)
-            if (evd_uuid_equal(facts->unrenamed.items[i], ancestor->origins.items[at])) return true;
+static bool was_typed_as(const struct evd_instance_facts *arm, struct evd_text name, struct evd_arena *scratch) {
+    for (size_t i = 0; i < arm->typed_names.count; i++)
+        if (names_agree(arm->typed_names.items[i], name, scratch)) return true;
     return false;
+}
+
+/* One reviewer has the earlier name and another the new one, so whoever paired them has said that they are one arm. */
+static bool was_paired(const struct evd_instance_facts *arm, const struct evd_instance_facts *was,
+                       struct evd_arena *scratch) {
+    /* Old gold is judged again on each read, so it keeps the rule that gave its totals: by its numbers alone. */
+    return !arm->is_old && was_typed_as(arm, was->arm_name, scratch) && was_typed_as(arm, arm->arm_name, scratch);
 }
 
 struct succession {
@@ -174,7 +178,7 @@ static void inherit_arm(struct evd_gold_instance *instance, const struct evd_ins
         return;
     }
     if (facts->is_control != was->is_control) return;
-    if (!is_declared_same(facts, ancestor) && !may_be_one_arm(facts, was)) return;
+    if (!was_paired(facts, was, arena) && !may_be_one_arm(facts, was)) return;
     const struct evd_arm_label first = {.name = was->arm_name},
                                *earlier = ancestor->arm_labels.count > 0 ? ancestor->arm_labels.items : &first;
     const size_t count = ancestor->arm_labels.count > 0 ? ancestor->arm_labels.count : 1;
@@ -189,9 +193,7 @@ struct evd_lineage evd_lineage_next(const struct evd_published_gold *gold, const
                                     struct evd_arena *arena) {
     struct evd_lineage next = evd_lineage_facts_of(gold, arena);
     next.has_keys = !gold->is_old || previous->has_keys;
-    /* Old gold is judged again on each read, so it keeps the rule that gave its totals: by its numbers alone. */
-    if (gold->comparison != NULL)
-        add_origins(&next, gold->comparison, gold->is_old ? 0 : previous->published_ms, arena);
+    if (gold->comparison != NULL) add_origins(&next, gold->comparison, arena);
     const struct evd_gold_instance **ancestors = ancestors_of(&next, previous, arena);
     for (size_t i = 0; i < next.count; i++) {
         struct evd_gold_instance *instance = &next.instances[i];

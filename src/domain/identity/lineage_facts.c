@@ -112,8 +112,7 @@ struct evd_lineage evd_lineage_facts_of(const struct evd_published_gold *gold, s
     }
     struct survey survey = {.gold = gold,
                             .lineage = {.instances = EVD_NEW_ARRAY(arena, struct evd_gold_instance, most),
-                                        .facts = EVD_NEW_ARRAY(arena, struct evd_instance_facts, most),
-                                        .published_ms = gold->published_ms},
+                                        .facts = EVD_NEW_ARRAY(arena, struct evd_instance_facts, most)},
                             .arena = arena};
     evd_uuid_map_init(&survey.by_context, arena, most + 1);
     evd_uuid_map_init(&survey.by_element, arena, most + 1);

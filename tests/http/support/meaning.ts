@@ -145,19 +145,19 @@ export class Meanings {
     await this.publish(study, () => []);
   }
 
-  renameFinalArm = (study: number, from: string, to: string) => this.correctFinal(study, 'arm', { [from]: to });
+  renameFinalArm = (study: number, from: string, to: string) => this.correctFinal(study, { arm: { [from]: to } });
 
-  /** The lead replaces values of a question in the final answers. */
-  async correctFinal(study: number, id: string, changes: Record<string, string>): Promise<void> {
+  /** The lead replaces values of these questions in the final answers. */
+  async correctFinal(study: number, changes: Record<string, Record<string, string | number>>): Promise<void> {
     await this.publish(study, (rows) =>
       rows
         .map(({ question, path, values }) => ({
           question,
           path,
-          value: changes[String(values[0]!.value)],
+          value: changes[question]?.[String(values[0]!.value)],
           baseRevision: null,
         }))
-        .filter(({ question, value }) => question === id && value !== undefined),
+        .filter(({ value }) => value !== undefined),
     );
   }
 

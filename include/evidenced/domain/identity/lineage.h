@@ -22,7 +22,7 @@ struct evd_instance_facts {
     int64_t seen_seq;                /* the version of the form in which it was named; 0: unknown */
     int64_t earlier_ms, earlier_seq; /* when and in which version the first reviewer typed it; 0: unknown */
     struct evd_text arm_name;
-    struct evd_uuids unrenamed; /* those of its origins whose name was typed before the previous publication */
+    struct evd_texts typed_names; /* of an arm: what each of its reviewers calls it */
 };
 
 /* Parallel arrays. A zeroed one comes before the first publication. */
@@ -30,7 +30,6 @@ struct evd_lineage {
     struct evd_gold_instance *instances;
     struct evd_instance_facts *facts;
     size_t count;
-    int64_t published_ms;
     bool has_keys; /* it is stored, or descends from one that is. Otherwise a key is the context */
 };
 
