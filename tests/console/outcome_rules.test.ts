@@ -26,6 +26,7 @@ test('a subgroup is replaced only if its outcome both loses and gains one', () =
   const by = (...subgroups: string[]) => [row('a', 'Pain', { subgroups })];
   assert.deepEqual(replacedSubgroups(by('Men', 'Women'), by('Males', 'Women')), [{ label: 'Pain', added: ['Males'] }]);
   assert.deepEqual(replacedSubgroups(by('Men'), by('Women', 'Men')), []);
+  assert.deepEqual(replacedSubgroups(by('women'), by('Women')), []);
   assert.deepEqual(replacedSubgroups(by('Men', 'Women'), by('Men')), []);
 });
 

@@ -51,6 +51,13 @@ const struct evd_question_option *evd_question_find_option(const struct evd_ques
     return NULL;
 }
 
+bool evd_option_lists_subgroup(const struct evd_question_option *option, struct evd_text name) {
+    name = evd_text_trim(name);
+    for (size_t i = 0; option->outcome != NULL && i < option->outcome->subgroups.count; i++)
+        if (evd_text_equal_ignoring_case(evd_text_trim(option->outcome->subgroups.items[i]), name)) return true;
+    return false;
+}
+
 size_t evd_definition_frame(const struct evd_definition *definition, const struct evd_question *question,
                             const struct evd_question *ret_frame[EVD_LIMIT_QUESTION_DEPTH]) {
     const struct evd_question *questions = definition->index.questions;

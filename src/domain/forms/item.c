@@ -74,12 +74,6 @@ bool evd_item_is_removed(const struct evd_definition *definition, const struct e
            (item->outcome.size_bytes > 0 && find_outcome(definition, item) == NULL);
 }
 
-static bool lists_subgroup(const struct evd_question_option *option, struct evd_text name) {
-    for (size_t i = 0; option->outcome != NULL && i < option->outcome->subgroups.count; i++)
-        if (evd_text_equal_ignoring_case(evd_text_trim(option->outcome->subgroups.items[i]), name)) return true;
-    return false;
-}
-
 bool evd_item_is_newer(const struct evd_definition *definition, const struct evd_item *item,
                        const struct evd_definition *earlier) {
     for (size_t at = 0; at <= item->path_count; at++) {
@@ -92,7 +86,8 @@ bool evd_item_is_newer(const struct evd_definition *definition, const struct evd
     const struct evd_question_option *now = item->outcome.size_bytes == 0 ? NULL : find_outcome(definition, item);
     if (now == NULL || now->outcome == NULL) return false;
     const struct evd_question_option *then = find_outcome(earlier, item);
-    return then == NULL || (lists_subgroup(now, item->subgroup) && !lists_subgroup(then, item->subgroup));
+    return then == NULL ||
+           (evd_option_lists_subgroup(now, item->subgroup) && !evd_option_lists_subgroup(then, item->subgroup));
 }
 
 int64_t evd_item_seq(const struct evd_definition *definition, const struct evd_item *item,

@@ -59,12 +59,6 @@ bool evd_question_is_added(const struct evd_form_version *before, const struct e
     return old == NULL || !evd_questions_share_shape(old, question);
 }
 
-static bool has_subgroup(const struct evd_listed_outcome *outcome, struct evd_text name) {
-    for (size_t i = 0; i < outcome->subgroups.count; i++)
-        if (evd_text_equal(outcome->subgroups.items[i], name)) return true;
-    return false;
-}
-
 static void add_label(struct evd_texts *labels, struct evd_text label, struct evd_arena *arena) {
     label = evd_text_copy(arena, label);
     EVD_LIST_PUT(arena, *labels, NULL, &label);
@@ -80,7 +74,7 @@ static void add_outcomes(struct evd_texts *labels, const struct evd_question *be
         if (old == NULL) add_label(labels, now->label, arena);
         for (size_t at = 0; old != NULL && old->outcome != NULL && at < option->outcome->subgroups.count; at++) {
             const struct evd_text name = option->outcome->subgroups.items[at];
-            if (has_subgroup(old->outcome, name) || !has_subgroup(now->outcome, name)) continue;
+            if (evd_option_lists_subgroup(old, name) || !evd_option_lists_subgroup(now, name)) continue;
             add_label(
                 labels,
                 evd_text_print(arena, EVD_TEXT_FMT ": " EVD_TEXT_FMT, EVD_TEXT_ARG(now->label), EVD_TEXT_ARG(name)),

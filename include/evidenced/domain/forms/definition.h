@@ -58,6 +58,9 @@ const struct evd_question *evd_form_version_question(const struct evd_form_versi
 /** The option of that id, or NULL. */
 const struct evd_question_option *evd_question_find_option(const struct evd_question *question, struct evd_text id);
 
+/** Is the option a listed outcome with this subgroup? ASCII case and outer spaces are ignored. */
+bool evd_option_lists_subgroup(const struct evd_question_option *option, struct evd_text name);
+
 /** Do its answers make elements, that is, is it a unit or a split multichoice? */
 bool evd_question_makes_elements(const struct evd_question *question);
 

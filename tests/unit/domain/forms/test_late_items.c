@@ -78,6 +78,10 @@ START_TEST(new_outcomes_subgroups_and_groups_are_named_unless_they_were_removed_
     ck_assert_str_eq(labels.items[0].bytes, "Pain: Children");
     ck_assert_str_eq(labels.items[1].bytes, "Death");
     ck_assert_str_eq(labels.items[2].bytes, "Site");
+
+    struct evd_text lower_case = EVD_TEXT("children");
+    first[0].outcome = &(struct evd_listed_outcome){.subgroups = {&lower_case, 1}};
+    ck_assert_str_eq(evd_late_items_between(&before, &after, &newest, &memory).items[0].bytes, "Death");
     evd_arena_done(&memory);
 }
 END_TEST

@@ -20,12 +20,15 @@ export const parseTimes = (text: string): string[] => distinctParts(text, /;|,(?
 
 export const parseSubgroups = (text: string): string[] => distinctParts(text, /\n/);
 
-/** A subgroup is its text. So where an outcome loses one and gains another, somebody may have meant a rename. */
+const subgroupKey = (name: string): string => name.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+const lacks = (names: string[], name: string): boolean => !names.map(subgroupKey).includes(subgroupKey(name));
+
+/** A subgroup is its text, apart from ASCII case. An outcome that loses one and gains another may be meant as a rename. */
 export const replacedSubgroups = (before: ListedOutcome[], after: ListedOutcome[]) =>
   after.flatMap(({ id, label, outcome: { subgroups = [] } }) => {
     const old = before.find((each) => each.id === id)?.outcome.subgroups ?? [];
-    const added = subgroups.filter((name) => !old.includes(name));
-    return added.length > 0 && old.some((name) => !subgroups.includes(name)) ? { label, added } : [];
+    const added = subgroups.filter((name) => lacks(old, name));
+    return added.length > 0 && old.some((name) => lacks(subgroups, name)) ? { label, added } : [];
   });
 
 export const RANKS = { primary: 'Primary', secondary: 'Secondary', other: 'Other' };
