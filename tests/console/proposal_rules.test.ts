@@ -46,6 +46,7 @@ test('a late study’s arms are suggested for the sides of the only comparison, 
   }
   assert.equal(suggested(['Low', 'High', 'Care*']), 'drug drug control of 2');
   assert.equal(suggested(['Low', 'Placebo*']), 'drug of 2');
+  assert.equal(suggested(['Drug', 'Warfarin', 'Placebo*']), 'Warfarin of 3');
   assert.equal(suggested(['Diet', 'Sport']), 'Diet Sport of 4');
   assert.equal(suggested(['Surgery', 'Drug*']), 'Surgery of 3');
   assert.equal(suggested(['Low', 'Care*'], { stored: ['drug', 'control', 'apart'] }), 'Low Care of 5');

@@ -11,7 +11,6 @@ import { ConversionFields } from '../conversions/conversion-fields';
 import { withPlainConversions } from '../conversions/conversions';
 import { RestrictionFields } from '../restrictions/restriction-fields';
 import { withPlainRanges } from '../restrictions/ranges';
-import { suggestedSorting } from '../sorting/late-arms';
 import { withSortedNames } from '../sorting/names';
 import { SuggestedArms } from '../sorting/suggested-arms';
 import { applicable, combined, SETTINGS, withIds, withPlainAxis, type Analysis, type Definition } from '../definition';
@@ -61,7 +60,7 @@ export function Editor(props: Props) {
     return source ? <Note tone="warn">This analysis no longer exists.</Note> : <NoData forms={survey.forms} />;
   const { base, input } = draft;
   const definition = applicable(input);
-  const suggested = !source && survey.arms.some((arm) => arm.new) ? suggestedSorting(survey, list) : undefined;
+  const suggested = !source && survey.arms.some((arm) => arm.new) ? survey.sorting : undefined;
   const onChange = (change: Partial<Definition>) =>
     setUnsent({ base, input: withIds(changed(input, change, list), survey.forms) });
   const fields = { definition, survey, onChange };

@@ -1,7 +1,6 @@
 import { useProject } from '../../../api/context';
 import { useRead } from '../../../api/query';
 import { Loaded } from '../../../ui/layout';
-import { withLateArms } from '../sorting/late-arms';
 import { NoData } from './no-data';
 import { ProposalLists, type Statements } from './proposal-lists';
 
@@ -16,7 +15,7 @@ export function Proposals({ statements, isOptional }: { statements: Statements; 
     <Loaded from={read}>
       {([value, plan]) =>
         value.forms.some(({ outcomes }) => outcomes.length > 0) ? (
-          <ProposalLists survey={withLateArms(value, plan)} stored={plan.sorting} statements={statements} />
+          <ProposalLists survey={value} stored={plan.sorting} statements={statements} />
         ) : (
           !isOptional && <NoData forms={value.forms} />
         )

@@ -1,4 +1,4 @@
-// Where the arms of a late study are proposed. Pure.
+// Where the page that groups arms proposes those of a late study. Pure.
 import type { Schemas } from '@evidenced/client';
 import { nameKey } from '../../../rules/analysis';
 import { groupBy } from '../../../rules/tree';
@@ -40,22 +40,19 @@ export function suggestedSorting({ sorting, arms }: Survey, plan: Plan): Sorting
     );
   }
 
+  /** Beside an arm that is grouped on its side, a further one is probably another treatment. */
+  const isSideFree = (study: string, { control }: Arm) =>
+    uses.get(study)!.every(({ arm }) => ruleOf(arm)?.interventionId !== sideOf(control));
+
   const late = arms.filter(
-    (arm) => arm.new && !isStored(ruleOf(arm)?.interventionId) && arm.studies.every(({ id }) => showsSides(id)),
+    (arm) =>
+      arm.new &&
+      !isStored(ruleOf(arm)?.interventionId) &&
+      arm.studies.every(({ id }) => showsSides(id) && isSideFree(id, arm)),
   );
   const sides = new Map(late.map((arm) => [ruleOf(arm), sideOf(arm.control)]));
   const placed = sorting.arms.map((rule) => (sides.has(rule) ? { ...rule, interventionId: sides.get(rule) } : rule));
   const used = new Set(placed.map(({ interventionId }) => interventionId));
   const interventions = sorting.interventions.filter(({ id }) => isStored(id) || used.has(id));
   return { ...sorting, interventions, arms: placed };
-}
-
-/** The survey under that sorting, without the proposals of interventions that it no longer suggests. */
-export function withLateArms(survey: Schemas['AnalysisProposals'], plan: Plan): Schemas['AnalysisProposals'] {
-  const sorting = suggestedSorting(survey, plan);
-  const exists = (id?: string) => !id || sorting.interventions.some((each) => each.id === id);
-  const proposals = survey.proposals.filter(
-    ({ definition }) => exists(definition.interventionId) && exists(definition.comparatorId),
-  );
-  return { ...survey, sorting, proposals };
 }
