@@ -81,6 +81,25 @@ test('a pairing shows numbers as papers print them, and says that they match onl
   assert.equal(new Differences(questions, rows, 2).haveSameNumbers(arms), false);
 });
 
+test('numbers match in any order of differently named results, but not when exchanged between results of one name', () => {
+  function match(...results: [arm: number, time: string, events: number][]) {
+    const { questions, rows, arms } = armsWith([0, 0], [0, 0]);
+    const own = results.flatMap(([arm, time, events]) => {
+      const candidate = 'AB'[arm]!;
+      const path = [...rows[6 * arm + 1].path, { question: 'time', element: time + candidate }];
+      return Object.entries({ time, events, n: 50 }).map(([question, value]) => ({
+        question,
+        path,
+        values: [{ candidate, value }],
+      }));
+    });
+    const above = rows.filter(({ path }) => path.length < 3);
+    return new Differences(questions, [...above, ...own], 2).haveSameNumbers(arms);
+  }
+  assert.equal(match([0, 'Early', 1], [0, 'Late', 2], [1, 'Start', 1], [1, 'End', 2]), true);
+  assert.equal(match([0, 'Early', 1], [0, 'Late', 2], [1, 'Early', 2], [1, 'Late', 1]), false);
+});
+
 test('a comparison on an earlier form version shows the current name of a listed outcome', () => {
   const { questions, rows } = armsWith([9, 101]);
   const published = JSON.parse(JSON.stringify(questions).replace('Death', 'Mortality'));

@@ -310,15 +310,16 @@ export class Differences {
       .map(({ names, numbers }) => ({ label: joined(...names), numbers }));
   }
 
-  /** Whether everybody in a pairing has the same numbers. Labels are not compared, as their names may differ too. */
+  /** Whether everybody in a pairing has the same numbers. Only labels that all have count, as other names may differ too. */
   haveSameNumbers(groups: Row[][]): boolean {
-    const told = groups.flatMap((group) =>
-      group[0]!.values.map(({ candidate }) =>
-        this.numbersOf(group, candidate)
-          .map(({ numbers }) => numbers)
-          .join(';')
-          .replace(/\d+\.\d+/g, (decimal) => String(Number(decimal))),
-      ),
+    const lists = groups.flatMap((group) => group[0]!.values.map(({ candidate }) => this.numbersOf(group, candidate)));
+    const isShared = (label: string) => lists.every((lines) => lines.some((line) => line.label === label));
+    const unpadded = (numbers: string) => numbers.replace(/\d+\.\d+/g, (decimal) => String(Number(decimal)));
+    const told = lists.map((lines) =>
+      lines
+        .map(({ label, numbers }) => `${isShared(label) ? label : ''}: ${unpadded(numbers)}`)
+        .sort()
+        .join(';'),
     );
     const sizes = groups.flatMap(([row]) => row!.values.map(({ notes }) => splitSize(notes).size)).filter(Boolean);
     return new Set(sizes).size <= 1 && new Set(told).size === 1;
