@@ -79,7 +79,9 @@ export function PlannedAnalyses({ plan: { items, sorting, methods }, plannedIds 
       <h3>Planned analyses</h3>
       {planned.length === 0 ? (
         <p class="muted">
-          {later[0] ? 'None was entered here before extraction began.' : 'No analysis is stored.'}
+          {later[0]
+            ? 'None was entered here before extraction began or a version was saved.'
+            : 'No analysis is stored.'}
           {items.length + outcomes.length === 0 && ' To plan one ahead, first list the outcomes above.'}
         </p>
       ) : (
