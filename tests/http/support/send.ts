@@ -30,7 +30,7 @@ export function send(
     const fail = (cause: Error) => reject(new TypeError(`${method} failed: ${cause.message}`, { cause }));
     const length = body === undefined ? {} : { 'Content-Length': Buffer.byteLength(body) };
     const sent = request(url, { method, headers: { ...length, ...headers }, agent }, (response) => {
-      if (isWrite) lastWriteMs = Date.now();
+      if (isWrite && response.statusCode! < 400) lastWriteMs = Date.now();
       const pieces: Buffer[] = [];
       const finish = () =>
         resolve({
