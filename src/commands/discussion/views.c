@@ -72,7 +72,7 @@ static void show_messages(struct evd_call *call, struct evd_discussion_view *vie
             .contact = message->contact,
             .text = message->text,
             .author = message->author,
-            .author_name = state->authors[i] == NULL ? (struct evd_text){0} : state->authors[i]->name,
+            .author_name = state->authors[i] != NULL ? state->authors[i]->name : (struct evd_text){0},
             .written_at = message->written_at,
             .is_own = evd_uuid_equal(message->author, call->caller),
             .is_removed = evd_message_is_removed(message)};

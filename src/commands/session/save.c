@@ -86,7 +86,7 @@ static void want_changed_heads(struct evd_call *call, struct save *state) {
 static void compare_with_head(struct evd_call *call, struct save *state, struct evd_changed_answer *answer) {
     const struct evd_answer_head *head = answer->head;
     answer->effect = evd_answer_effect_of(head, answer->asked->base_revision, &answer->digest);
-    answer->next = answer->effect == EVD_ANSWER_SAME
+    answer->next = head != NULL && answer->effect == EVD_ANSWER_SAME
                        ? *head
                        : evd_answer_head_next(answer->head_id, head, call->command_id, &answer->digest);
     answer->pinned = answer->next.current_revision;

@@ -445,7 +445,7 @@ bool standing_add_item(struct standing *model, struct target at) {
     if (model->added[item] != 0) return false;
     model->added[item] = model->published + 1;
     return publish(
-        model, below(model->chain, 4) > 0 ? (struct policy){.asks_additions = true} : draw_policy(model->chain), "");
+        model, below(model->chain, 4) == 0 ? draw_policy(model->chain) : (struct policy){.asks_additions = true}, "");
 }
 
 /* A list needs one outcome. */

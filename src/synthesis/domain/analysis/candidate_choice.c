@@ -89,9 +89,9 @@ bool evd_candidate_is_choice(const struct evd_candidate *candidate, const struct
     const struct evd_study_result *result =
         evd_uuid_is_nil(id.id) ? NULL : EVD_ARRAY_FIND(study->results, study->result_count, key, id.id);
     if (result != NULL && holds(candidate, result)) return true;
-    return (result == NULL || is_of_other_arm(candidate, result)) &&
-           (is_labelled_as(candidate, choice, at, candidate->description, scratch) ||
-            (candidate->description.size_bytes > 0 && is_labelled_as(candidate, choice, at, EVD_TEXT(""), scratch)));
+    if (result != NULL && !is_of_other_arm(candidate, result)) return false;
+    if (is_labelled_as(candidate, choice, at, candidate->description, scratch)) return true;
+    return candidate->description.size_bytes > 0 && is_labelled_as(candidate, choice, at, EVD_TEXT(""), scratch);
 }
 
 bool evd_candidate_is_chosen(const struct evd_candidate *candidate, const struct evd_analysis_choice *choice,

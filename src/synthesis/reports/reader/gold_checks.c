@@ -266,7 +266,7 @@ static bool had_file(struct evd_call *call, const struct evd_uuid_map *held, str
     EVD_WANT(call, STUDY, quoted.study, &owner);
     evd_reader_fetch(call);
     const struct evd_study_reports reports =
-        owner == NULL ? (struct evd_study_reports){0} : evd_study_reports_read(call, owner);
+        owner != NULL ? evd_study_reports_read(call, owner) : (struct evd_study_reports){0};
     for (size_t i = 0; i < reports.count; i++)
         for (size_t at = 0; at <= reports.items[i]->aliases.count; at++) {
             const evd_uuid id = at == 0 ? reports.items[i]->base.id : reports.items[i]->aliases.items[at - 1];

@@ -97,6 +97,7 @@ static const struct evd_arm_answer *only_answer(struct evd_arm_answers answers) 
         if (found != NULL) return NULL;
         found = &answers.items[i];
     }
+    // cppcheck-suppress returnDanglingLifetime ; items points outside the struct
     return found;
 }
 

@@ -116,9 +116,9 @@ static struct evd_text arms_of(struct evd_described_form *described, const struc
     struct evd_arm_size *sizes = EVD_NEW_ARRAY(scratch, struct evd_arm_size, sorted_names.count);
     const struct sized_results results = sized_results_of(described->form, study, scratch);
     for (size_t i = 0; i < sorted_names.count; i++) {
-        sizes[i] = has_namesake(sorted_names.items, sorted_names.count, i)
-                       ? (struct evd_arm_size){.arm = sorted_names.items[i]}
-                       : arm_size(results, sorted_names.items[i], scratch);
+        sizes[i] = !has_namesake(sorted_names.items, sorted_names.count, i)
+                       ? arm_size(results, sorted_names.items[i], scratch)
+                       : (struct evd_arm_size){.arm = sorted_names.items[i]};
         described->has_arm_sizes |= sizes[i].least > 0;
     }
     return evd_arm_sizes_summary(sizes, sorted_names.count, scratch);
