@@ -22,6 +22,11 @@ $(BUILD)/tools/nginx:
 check-client check-frontend check-mongodb: $(BUILD)/tools/nginx
 check-client check-frontend check-mongodb: export PATH := $(PATH):$(abspath $(BUILD))/tools
 
+# Random histories are slow under ASan. Their further seeds run in check-full, which repeats this stage without it.
+ifeq ($(PROFILE),asan)
+check-client: export SEEDS ?= 1
+endif
+
 # check-client: the API by a generated client, and the front end's client, against the real daemon (PROFILE=asan or test)
 check-client: $(CLIENT)/compiled $(PROGRAMS)
 	@$(RUN_NODE) $(CLIENT) $(FRONTEND_TESTS)

@@ -1,20 +1,20 @@
 // Final answers stay in the results until somebody replaces them, whatever happens to the form or the team.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { Caller, type Schemas } from '../http/support/caller.js';
-import { approve, taskPath } from '../http/support/gold.js';
-import { analyseAll } from '../http/support/grade.js';
-import { operate } from '../http/support/merging.js';
-import { read, republish, settled } from '../http/support/publishing.js';
-import { complete, outcomeTables, type OutcomeTable } from '../http/support/results.js';
-import { Review } from '../http/support/review.js';
-import { body, Screening } from '../http/support/screening.js';
-import { pooled } from './analyses.js';
-import { audit, card, click, clickMore, question, sees } from './browser.js';
-import { daemon, open, setUpStories, story } from './stories.js';
-import { studyTab } from './study_page.js';
-import { cell, LAPTOP, listing } from './tables.js';
-import { todoItem, todoKinds } from './todo.js';
+import { Caller, type Schemas } from '../../http/support/caller.js';
+import { approve, taskPath } from '../../http/support/gold.js';
+import { analyseAll } from '../../http/support/grade.js';
+import { operate } from '../../http/support/merging.js';
+import { read, republish, settled } from '../../http/support/publishing.js';
+import { complete, outcomeTables, type OutcomeTable } from '../../http/support/results.js';
+import { Review } from '../../http/support/review.js';
+import { body, Screening } from '../../http/support/screening.js';
+import { pooled } from '../analyses.js';
+import { audit, card, click, clickMore, question, sees } from '../browser.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+import { studyTab } from '../study_page.js';
+import { cell, LAPTOP, listing } from '../tables.js';
+import { todoItem, todoKinds } from '../todo.js';
 
 setUpStories();
 

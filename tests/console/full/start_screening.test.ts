@@ -2,15 +2,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { proposedSetup, settingsOf } from '../../web/src/rules/stage-setup.js';
-import { until } from '../http/locks/cluster.js';
-import { find } from '../http/support/merging.js';
-import { ranked, screenNext } from '../http/support/ranking.js';
-import { Review } from '../http/support/review.js';
-import { body, Screening } from '../http/support/screening.js';
-import { audit, card, click, MARKUP, saveStage, sees } from './browser.js';
-import { voteByKeys } from './keyboard.js';
-import { open, setUpStories, story, daemon } from './stories.js';
+import { proposedSetup, settingsOf } from '../../../web/src/rules/stage-setup.js';
+import { until } from '../../http/locks/cluster.js';
+import { find } from '../../http/support/merging.js';
+import { ranked, screenNext } from '../../http/support/ranking.js';
+import { Review } from '../../http/support/review.js';
+import { body, Screening } from '../../http/support/screening.js';
+import { audit, card, click, MARKUP, saveStage, sees } from '../browser.js';
+import { voteByKeys } from '../keyboard.js';
+import { open, setUpStories, story, daemon } from '../stories.js';
 
 setUpStories();
 

@@ -1,14 +1,14 @@
 // A language model reads the decided abstracts again, and a person looks once more where it differs.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { askModel } from '../../web/src/pages/screening/second-reading/ask-model.js';
-import { Review } from '../http/support/review.js';
-import { body, Screening } from '../http/support/screening.js';
-import { readAll, startRun } from '../http/support/second_reading.js';
-import { audit, click, closeTab, MARKUP, sees } from './browser.js';
-import { completion, mockModel, NOTE, screenedAlone, SENTENCE, startPilot } from './second_reading.js';
-import type { Reply, Sent } from './second_reading.js';
-import { daemon, open, setUpStories, story } from './stories.js';
+import { askModel } from '../../../web/src/pages/screening/second-reading/ask-model.js';
+import { Review } from '../../http/support/review.js';
+import { body, Screening } from '../../http/support/screening.js';
+import { readAll, startRun } from '../../http/support/second_reading.js';
+import { audit, click, closeTab, MARKUP, sees } from '../browser.js';
+import { completion, mockModel, NOTE, screenedAlone, SENTENCE, startPilot } from '../second_reading.js';
+import type { Reply, Sent } from '../second_reading.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
 
 const KEY = 'a-key-for-this-test';
 const ANSWER = { reason: 'No trial.', sentence: 1, answer: 'exclude' };
