@@ -81,7 +81,7 @@ test('a pairing shows numbers as papers print them, and says that they match onl
   assert.equal(new Differences(questions, rows, 2).haveSameNumbers(arms), false);
 });
 
-test('numbers match in any order of differently named results, but not when exchanged between results of one name', () => {
+test('numbers match under other names of their times, but not when they are exchanged between times', () => {
   function match(...results: [arm: number, time: string, events: number][]) {
     const { questions, rows, arms } = armsWith([0, 0], [0, 0]);
     const own = results.flatMap(([arm, time, events]) => {
@@ -96,8 +96,8 @@ test('numbers match in any order of differently named results, but not when exch
     const above = rows.filter(({ path }) => path.length < 3);
     return new Differences(questions, [...above, ...own], 2).haveSameNumbers(arms);
   }
-  assert.equal(match([0, 'Early', 1], [0, 'Late', 2], [1, 'Start', 1], [1, 'End', 2]), true);
-  assert.equal(match([0, 'Early', 1], [0, 'Late', 2], [1, 'Early', 2], [1, 'Late', 1]), false);
+  assert.equal(match([0, '12 weeks', 5], [0, '24 weeks', 9], [1, '3 months', 5], [1, '6 months', 9]), true);
+  assert.equal(match([0, '12 weeks', 5], [0, '24 weeks', 9], [1, '3 months', 9], [1, '6 months', 5]), false);
 });
 
 test('a comparison on an earlier form version shows the current name of a listed outcome', () => {

@@ -71,7 +71,7 @@ export function DifferenceTable({ view, settling, wasRefused }: Props) {
             <small>
               {pairings.every(({ groups }) => differences.haveSameNumbers(groups))
                 ? 'Their numbers match'
-                : 'Some of their numbers differ'}
+                : 'Check their numbers'}
               . Click the name to keep
             </small>
           </p>

@@ -310,16 +310,15 @@ export class Differences {
       .map(({ names, numbers }) => ({ label: joined(...names), numbers }));
   }
 
-  /** Whether everybody in a pairing has the same numbers. Only labels that all have count, as other names may differ too. */
+  /** Whether everybody in a pairing has the same numbers in the same order. Labels may differ, and are not compared. */
   haveSameNumbers(groups: Row[][]): boolean {
-    const lists = groups.flatMap((group) => group[0]!.values.map(({ candidate }) => this.numbersOf(group, candidate)));
-    const isShared = (label: string) => lists.every((lines) => lines.some((line) => line.label === label));
-    const unpadded = (numbers: string) => numbers.replace(/\d+\.\d+/g, (decimal) => String(Number(decimal)));
-    const told = lists.map((lines) =>
-      lines
-        .map(({ label, numbers }) => `${isShared(label) ? label : ''}: ${unpadded(numbers)}`)
-        .sort()
-        .join(';'),
+    const told = groups.flatMap((group) =>
+      group[0]!.values.map(({ candidate }) =>
+        this.numbersOf(group, candidate)
+          .map(({ numbers }) => numbers)
+          .join(';')
+          .replace(/\d+\.\d+/g, (decimal) => String(Number(decimal))),
+      ),
     );
     const sizes = groups.flatMap(([row]) => row!.values.map(({ notes }) => splitSize(notes).size)).filter(Boolean);
     return new Set(sizes).size <= 1 && new Set(told).size === 1;
