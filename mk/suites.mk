@@ -22,7 +22,7 @@ $(BUILD)/tools/nginx:
 check-client check-frontend check-mongodb: $(BUILD)/tools/nginx
 check-client check-frontend check-mongodb: export PATH := $(PATH):$(abspath $(BUILD))/tools
 
-# Random histories are slow under ASan. Their further seeds run in check-full, which repeats this stage without it.
+# The histories that read SEEDS are slow under ASan. Their further seeds run in check-full, which repeats this stage without it.
 ifeq ($(PROFILE),asan)
 check-client: export SEEDS ?= 1
 endif

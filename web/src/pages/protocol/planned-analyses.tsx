@@ -80,7 +80,7 @@ export function PlannedAnalyses({ plan: { items, sorting, methods }, plannedIds 
       {planned.length === 0 ? (
         <p class="muted">
           {later[0]
-            ? 'None was entered here before extraction began or a version was saved.'
+            ? 'None of those below was entered here before extraction began or a version was saved.'
             : 'No analysis is stored.'}
           {items.length + outcomes.length === 0 && ' To plan one ahead, first list the outcomes above.'}
         </p>
