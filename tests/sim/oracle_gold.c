@@ -98,13 +98,27 @@ static int64_t first_owed(struct sim *sim, const struct evd_gold_snapshot *gold,
     return first;
 }
 
+/* Has every later publication that is still in force kept the completed work of this form version? */
+static bool is_kept(const struct evd_form *form, int64_t seq) {
+    for (size_t at = form->policies.count; at-- > 0 && form->policies.items[at].seq > seq;) {
+        if (form->policies.items[at].completed.value != EVD_KEEP_COUNTED) return false;
+        if (form->policies.items[at].overrides_earlier) break;
+    }
+    return true;
+}
+
 /* The session as it was last completed before that form version, or as the earlier gold took it. Without a version, if
- * it began later. */
+ * it began later, or if that Complete was withdrawn or no longer counts. */
 static struct evd_form_session before_additions(struct sim *sim, struct evd_form_session session, int64_t seq,
                                                 const struct evd_gold_snapshot *earlier) {
     while (!evd_uuid_is_nil(session.current_version)) {
         const struct evd_form_session_version *version =
             sim_at(sim, SIM_NOW, EVD_IN_FORM_SESSION_VERSION, session.current_version);
+        if ((version->kind.value == EVD_VERSION_WITHDRAW && !version->is_released) ||
+            !is_kept(sim_at(sim, SIM_NOW, EVD_IN_FORM, session.form), version->form_version_seq)) {
+            session.current_version = evd_uuid_nil();
+            break;
+        }
         session.pinned_form_version = version->form_version_seq;
         session.repeats = version->repeats;
         const bool is_taken = earlier != NULL && evd_uuids_contain(earlier->inputs, candidate_of(sim, &session));
