@@ -85,6 +85,7 @@ static void want_keeping(struct evd_call *call, struct evd_session_reads *read, 
  * not read the other stages or sessions: each version writes the Study, so its summary is up to date.
  */
 static bool is_routine(const struct evd_session_reads *read, struct evd_session_bases bases) {
+    if (read->session == NULL) return false;
     if (evd_summary_of(read->study)->tasks.count > 0) return false; /* a new version may reopen a task */
     return read->scopes.code == EVD_OK && !bases.decides && evd_session_has_place(read->session) &&
            read->session->state.value == (int)bases.state && read->session->pinned_form_version == bases.form_version &&

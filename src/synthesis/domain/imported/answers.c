@@ -339,6 +339,7 @@ static void add_untaken(struct entry *entry, struct evd_text name) {
 /* A result's description may be asked in its row, or in its time point or outcome. */
 static void add_values(struct entry *entry, const struct place *place, size_t owner) {
     const struct evd_imported_mapping *mapping = entry->mapping;
+    assert(entry->study->arms != NULL || entry->study->arm_count == 0);
     const struct evd_imported_values values = evd_imported_values_of(entry->study, owner);
     for (size_t i = 0; i < values.count; i++) {
         const struct evd_imported_value *value = &values.items[i];
