@@ -93,7 +93,9 @@ bool evd_sheet_is_newly_read(struct evd_sheet_reader *reader, struct evd_text ou
 
 const struct evd_text *evd_sheet_asked(struct evd_sheet_reader *reader, struct evd_text id) {
     size_t at = *evd_sheet_position(reader, &reader->positions.question, &id, 1);
-    return at == EVD_IMPORTED_NONE ? NULL : &reader->review.questions[at].answer;
+    if (at == EVD_IMPORTED_NONE) return NULL;
+    assert(reader->review.questions != NULL);
+    return &reader->review.questions[at].answer;
 }
 
 struct evd_text evd_sheet_ask(struct evd_sheet_reader *reader, struct evd_imported_question question) {
