@@ -37,6 +37,13 @@ static void add_placeholder(struct literals *literals) {
     literals->has_value = true;
 }
 
+/* The size of the placeholder that the code begins with, or 0. Letters count in either case. */
+static size_t placeholder_bytes(struct evd_text code) {
+    if (evd_number_format_begins_general(code)) return strlen("General");
+    if (begins(code, "E+") || begins(code, "E-")) return strlen("E+");
+    return is_among(code.bytes[0], "0#?@") ? 1 : 0;
+}
+
 /* Consumes the code's next section with its semicolon. */
 static struct literals take_section(struct evd_text *code) {
     struct literals literals = {.count = 0};
@@ -52,11 +59,10 @@ static struct literals take_section(struct evd_text *code) {
         } else if (is_among(c, "\\_*")) {
             if (c == '\\') add_literal(&literals, head(rest, character_bytes(rest)));
             size += character_bytes(rest);
-        } else if (is_among(c, "0#?@") || evd_number_format_begins_general(*code) || begins(*code, "E+") ||
-                   begins(*code, "E-")) {
+        } else if (placeholder_bytes(*code) > 0) {
             add_placeholder(&literals);
             literals.has_text_value |= c == '@';
-            if (is_letter(c)) size = c == 'E' ? strlen("E+") : strlen("General");
+            size = placeholder_bytes(*code);
         } else if (!is_among(c, ".,%")) {
             add_literal(&literals, head(*code, 1));
         }
