@@ -32,8 +32,8 @@ struct sharing {
 
 static evd_uuid judgements_of(const struct evd_imported_study *study, size_t outcome) {
     evd_uuid digest = evd_uuid_nil();
-    for (const struct evd_imported_judgement *each = study->judgements;
-         each < study->judgements + study->judgement_count; each++) {
+    for (size_t i = 0; i < study->judgement_count; i++) {
+        const struct evd_imported_judgement *each = &study->judgements[i];
         if (each->outcome != outcome) continue;
         const struct evd_text parts[] = {
             evd_uuid_part(&digest), {(const char *)&each->domain, sizeof each->domain}, each->judgement, each->support};
