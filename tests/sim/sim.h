@@ -342,6 +342,7 @@ struct sim_host {
 struct sim {
     uint64_t seed, digest; /* digest: of everything stored and answered */
     unsigned steps, step, depth;
+    unsigned let_in; /* messages that came between two calls to the store, in this step */
     struct evd_test_random random;
     struct sim_faults faults;
     struct evd_store *store;

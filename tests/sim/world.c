@@ -16,7 +16,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { QUEUE = 1000, NESTED_AT_MOST = 3, SLOW_MS = 2000, SLOW_COMMIT_MS = 6000 };
+enum { QUEUE = 1000, NESTED_AT_MOST = 3, LET_IN_AT_MOST = 200, SLOW_MS = 2000, SLOW_COMMIT_MS = 6000 };
 
 static const int64_t started_ms = INT64_C(1800000000000);
 
@@ -172,10 +172,12 @@ struct sim_host *sim_host_that_is_up(struct sim *sim) {
 
 /* What the store does. */
 
+/* What is let in calls the store too, and lets more in. Without a bound for each step, a host may never become idle. */
 static void let_others_in(struct sim *sim) {
     if (sim->depth == NESTED_AT_MOST) return;
     sim->depth++;
-    while (sim_chance(sim, sim->faults.between, 1000)) {
+    while (sim->let_in < LET_IN_AT_MOST && sim_chance(sim, sim->faults.between, 1000)) {
+        sim->let_in++;
         if (sim->workflow) {
             sim_workflow_step(sim);
         } else {
@@ -259,6 +261,7 @@ static void move_heads(struct sim *sim) {
 
 /* One step: usually a message arrives or time passes. */
 void sim_world_step(struct sim *sim, bool calm) {
+    sim->let_in = 0;
     unsigned what = sim_below(sim, 100);
     if (what < 36) {
         sim_deliver(sim, false);
