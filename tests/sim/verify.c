@@ -52,6 +52,7 @@ static bool run_piece(struct verifying *verifying, struct evd_call *call, bool f
     struct sim_host *host = verifying->host;
     unsigned crashes = host->sim->crashes;
     verifying->is_answered = false;
+    host->sim->let_in = 0; /* a piece is a step of its own */
     call->deadline_ms = evd_clock_monotonic_ms(&host->clock.clock) + EVD_LIMIT_DEADLINE_MS;
     host->calls++;
     if (first)
