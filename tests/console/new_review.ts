@@ -40,6 +40,7 @@ export async function startedReview(choose?: (page: Page) => Promise<unknown>) {
   }
   for (const stage of [abstracts, fullTexts])
     for (const study of review.studies.slice(0, 2)) await include(stage, study);
+  await lead.reload(); // It may have shown the review while that was still empty.
   const show = (person: Caller, ...path: string[]) => open(person, `/projects/${review.project}/${path.join('/')}`);
   return { review, lead, ben, cleo, abstracts, fullTexts, include, show };
 }

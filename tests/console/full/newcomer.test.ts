@@ -84,7 +84,6 @@ story('a mistyped unit is replaced by listing the outcome again', async () => {
 
 story('a review without a meta-analysis has no step for one', async () => {
   const { lead } = await startedReview((page) => page.getByLabel('No meta-analysis').check());
-  await lead.reload();
   await lead.locator('.todo[aria-busy=false]').waitFor();
   assert.doesNotMatch(await lead.locator('main').innerText(), /analys|Main result/i);
 });
