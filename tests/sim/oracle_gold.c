@@ -80,12 +80,12 @@ static const struct evd_summary_member *counted_member(struct sim *sim, const st
 }
 
 /* The oldest form version whose additions a reviewer of the study still owes. */
-static int64_t first_owed(struct sim *sim, const struct evd_gold_snapshot *gold, const void **sessions, size_t count) {
-    const struct evd_form *form = sim_at(sim, SIM_NOW, EVD_IN_FORM, gold->form);
+static int64_t first_owed(struct sim *sim, const struct evd_form *form, evd_uuid study, const void **sessions,
+                          size_t count) {
     int64_t first = INT64_MAX;
     for (size_t i = 0; i < count; i++) {
         const struct evd_form_session *session = sessions[i];
-        if (!evd_uuid_equal(session->study, gold->study)) continue;
+        if (!evd_uuid_equal(session->study, study)) continue;
         const struct evd_summary_member *member = counted_member(sim, session);
         if (member == NULL || member->lacks_seq == 0 || member->is_excused) continue;
         for (size_t at = form->policies.count; at-- > 0;) {
@@ -109,13 +109,14 @@ static bool is_kept(const struct evd_form *form, int64_t seq) {
 
 /* The session as it was last completed before that form version, or as the earlier gold took it. Without a version, if
  * it began later, or if that Complete was withdrawn or no longer counts. */
-static struct evd_form_session before_additions(struct sim *sim, struct evd_form_session session, int64_t seq,
+static struct evd_form_session before_additions(struct sim *sim, const struct evd_form *form,
+                                                struct evd_form_session session, int64_t seq,
                                                 const struct evd_gold_snapshot *earlier) {
     while (!evd_uuid_is_nil(session.current_version)) {
         const struct evd_form_session_version *version =
             sim_at(sim, SIM_NOW, EVD_IN_FORM_SESSION_VERSION, session.current_version);
         if ((version->kind.value == EVD_VERSION_WITHDRAW && !version->is_released) ||
-            !is_kept(sim_at(sim, SIM_NOW, EVD_IN_FORM, session.form), version->form_version_seq)) {
+            !is_kept(form, version->form_version_seq)) {
             session.current_version = evd_uuid_nil();
             break;
         }
@@ -136,14 +137,16 @@ void sim_oracle_gold(struct sim *sim, const struct simulated_commit *commit, con
         sim_task_of(sim_at(sim, simulated_store_now(sim->store) - 1, EVD_IN_STUDY, gold->study));
     size_t count, current = 0;
     const void **sessions = sim_all(sim, SIM_NOW, EVD_IN_FORM_SESSION, &count);
-    const int64_t owed_seq = first_owed(sim, gold, sessions, count);
+    /* A publication may have landed since. It waits for this commit, and then applies its policy to the study. */
+    const struct evd_form *form = sim_at(sim, commit->snapshot, EVD_IN_FORM, gold->form);
+    const int64_t owed_seq = first_owed(sim, form, gold->study, sessions, count);
     for (size_t i = 0; i < count; i++) {
         struct evd_form_session session = *(const struct evd_form_session *)sessions[i];
         /* Additions that a colleague owes must stay out of the gold. */
         if (evd_uuid_equal(session.study, gold->study) && session.pinned_form_version >= owed_seq &&
             counted_member(sim, &session) != NULL) {
-            session =
-                before_additions(sim, session, owed_seq, sim_at(sim, SIM_NOW, EVD_IN_GOLD_SNAPSHOT, before->gold));
+            session = before_additions(sim, form, session, owed_seq,
+                                       sim_at(sim, SIM_NOW, EVD_IN_GOLD_SNAPSHOT, before->gold));
             qualifying -= evd_uuid_is_nil(session.current_version);
         }
         current += evd_uuids_contain(gold->inputs, candidate_of(sim, &session));

@@ -198,6 +198,7 @@ static void check_write(struct sim *sim, const struct simulated_commit *commit, 
         check_admission(sim, commit, version);
     } else if (write->key.in == EVD_IN_GOLD_SNAPSHOT) {
         const struct evd_gold_snapshot *gold = sim_after(sim, write);
+        check_boundary(sim, commit, gold->form);
         check_boundary(sim, commit, sim->stages[SIM_EXTRACTION]);
         sim_oracle_gold(sim, commit, gold, count_sessions(sim, commit->snapshot, gold->study).qualifying);
     } else if (write->key.in == EVD_IN_DECISION) {
