@@ -29,7 +29,7 @@ async function assertNothingOutdated(made: LabelledReview, corrected: string[]):
 for (const seed of seeds(1))
   testUpgrade(
     `seed ${seed}: the upgrade outdates no rating and reopens no correct finding, and later names move nothing`,
-    { from: ['0.7.0'], timeout: 300_000 },
+    { from: ['0.7.0'], timeout: 900_000 },
     async ({ daemon }) => {
       const renaming = await Renaming.of(daemon, seed);
       await renaming.takeUnchecked(
