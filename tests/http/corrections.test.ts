@@ -193,7 +193,8 @@ test('the stable order keeps each reviewer’s position while corrections swap t
   const trial = await Trial.extracted(daemon, [{ total: 40 }, { total: 100 }]);
   const [labels, positions] = [new Set<string>(), new Set<number>()];
   for (let total = 100; total < 140 && labels.size < 2; total++) {
-    if (total > 100) await trial.enter(1, { total });
+    // Both change, so that each round swaps the labels with even odds. One fixed answer could sort first in all rounds.
+    if (total > 100) for (const who of [0, 1]) await trial.enter(who, { total: who === 1 ? total : total - 60 });
     const { rows, stableOrder } = await body(trial.review.admin.get(`${trial.path}/task`));
     const { candidate } = rows[0]!.values.find(({ value }: any) => value === total);
     labels.add(candidate);
