@@ -5,7 +5,7 @@ import { buildIndexes, testUpgrade } from '../../support/upgrade.js';
 for (const seed of seeds(1))
   testUpgrade(
     `seed ${seed}: no name moves anything beside a release that edits the same analyses`,
-    { from: ['0.7.0'], timeout: 900_000 },
+    { from: ['0.7.0'], timeout: 300_000 },
     async ({ daemon: released, context }) => {
       const renaming = await Renaming.of(released, seed);
       buildIndexes(released);
