@@ -3,7 +3,7 @@
 openapi: 3.1.0
 info:
   title: evidenced
-  version: 0.9.0
+  version: 1.0.0
   summary: The command service behind a collaborative systematic review.
   description: |-
     Reviewers extract data from studies into forms; administrators set up the project, its forms, stages and studies.
@@ -2627,7 +2627,7 @@ paths:
           schema:
             type: integer
             minimum: 1
-            maximum: 9
+            maximum: 10
       requestBody:
         required: true
         content:
@@ -2773,7 +2773,7 @@ paths:
           schema:
             type: integer
             minimum: 1
-            maximum: 9
+            maximum: 10
         - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         required: true
@@ -5347,8 +5347,8 @@ paths:
                 $ref: "#/components/schemas/UpgradeView"
               example:
                 activated: false
-                storeLevel: 8
-                supportedLevel: 9
+                storeLevel: 9
+                supportedLevel: 10
                 heldAt: 2026-03-01T09:00:00.000Z
                 olderDaemons:
                   - version: 0.7.0
@@ -5406,8 +5406,8 @@ paths:
                 $ref: "#/components/schemas/UpgradeView"
               example:
                 activated: false
-                storeLevel: 8
-                supportedLevel: 9
+                storeLevel: 9
+                supportedLevel: 10
                 heldAt: 2026-03-01T09:00:00.000Z
                 olderDaemons: []
         "400":
@@ -5468,8 +5468,8 @@ paths:
                 $ref: "#/components/schemas/UpgradeView"
               example:
                 activated: true
-                storeLevel: 9
-                supportedLevel: 9
+                storeLevel: 10
+                supportedLevel: 10
                 heldAt: null
                 olderDaemons: []
         "400":

@@ -7,7 +7,7 @@ name: evidenced-embedded
 
 services:
   evidenced:
-    image: evidenced:0.9.0
+    image: evidenced:1.0.0
     build:
       context: ..
       dockerfile: deploy/Dockerfile

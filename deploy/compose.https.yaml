@@ -6,7 +6,7 @@
 name: evidenced-https
 
 x-evidenced: &evidenced
-  image: evidenced:0.9.0
+  image: evidenced:1.0.0
   restart: unless-stopped
   read_only: true
   cap_drop: [ALL]

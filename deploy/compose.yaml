@@ -23,7 +23,7 @@ x-member: &member
     start_period: 60s
 
 x-daemon: &daemon
-  image: evidenced:0.9.0
+  image: evidenced:1.0.0
   build:
     context: ..
     dockerfile: deploy/Dockerfile

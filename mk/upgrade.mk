@@ -2,8 +2,8 @@
 # RELEASES_DIR=DIRECTORY uses existing builds, as DIRECTORY/VERSION/evidenced. UPGRADE_FROM=VERSION chooses releases.
 
 # tests/http/support/upgrade.ts lists the same versions.
-OLDER        = 0.1.0 0.2.0 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0
-NEWEST       = 0.8.0
+OLDER        = 0.1.0 0.2.0 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0 0.8.0
+NEWEST       = 0.9.0
 # The oldest release that runs beside this build. Only it shows that what needs the level above its own waits.
 FLOOR_LEVEL  = 0.6.0
 COMMIT_0.1.0 = cc44b13
@@ -14,6 +14,7 @@ COMMIT_0.5.0 = 010cd52c
 COMMIT_0.6.0 = fd0354a0
 COMMIT_0.7.0 = d0cbc1f9
 COMMIT_0.8.0 = e37212f5
+COMMIT_0.9.0 = d880139e
 
 RELEASES_DIR ?= $(BUILD)/released
 UPGRADE_FROM ?= $(NEWEST)

@@ -39,7 +39,7 @@ function withComponent(context: TestContext, store: string, component: string): 
   return documents(output(tool('kubectl'), ['kustomize', join(copy, store)]));
 }
 
-for (const release of ['0.6.0', '0.8.0']) {
+for (const release of ['0.6.0', '0.9.0']) {
   test(`the chart goes back to ${release} by the tag alone`, { skip: withoutTools || missing(release) }, () => {
     const tag = `image.tag="${release}"`;
     assertRuns(release, chart(tag));
@@ -85,8 +85,8 @@ test("the chart's notes say when it left options out", { skip: withoutTools }, (
   for (const tag of ['0.7.0', 'v0.3.1']) assert.doesNotMatch(notes(tag), /left out/);
 });
 
-test('the manifests go back to 0.8.0 by the tag alone', { skip: withoutTools || missing('0.8.0') }, () => {
-  for (const store of stores) assertAccepts('0.8.0', environmentOf(manifests(store)));
+test('the manifests go back to 0.9.0 by the tag alone', { skip: withoutTools || missing('0.9.0') }, () => {
+  for (const store of stores) assertAccepts('0.9.0', environmentOf(manifests(store)));
 });
 
 test('the manifests go back to 0.6.0 by their component', { skip: withoutTools || missing('0.6.0') }, (context) => {

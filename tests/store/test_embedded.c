@@ -79,7 +79,7 @@ static void raw_close(struct raw *raw) {
 START_TEST(a_newer_or_unreadable_format_is_refused_and_left_alone) {
     const struct {
         const char *format, *words;
-    } rows[] = {{"11", "newer version"},         {"1", "before the first release"}, {"1000000", "newer version"},
+    } rows[] = {{"12", "newer version"},         {"1", "before the first release"}, {"1000000", "newer version"},
                 {"0", "not an evidenced store"}, {"", "not an evidenced store"},    {"one", "not an evidenced store"},
                 {"2 ", "not an evidenced store"}};
     prepare();

@@ -23,7 +23,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: restore
-          image: evidenced:0.9.0
+          image: evidenced:1.0.0
           envFrom:
             - configMapRef:
                 name: evidenced

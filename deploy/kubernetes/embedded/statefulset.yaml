@@ -35,7 +35,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: evidenced
-          image: evidenced:0.9.0
+          image: evidenced:1.0.0
           env:
             - name: EVIDENCED_MEMORY_MIB
               valueFrom:

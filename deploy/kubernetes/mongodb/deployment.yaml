@@ -52,7 +52,7 @@ spec:
               app.kubernetes.io/instance: evidenced
       containers:
         - name: evidenced
-          image: evidenced:0.9.0
+          image: evidenced:1.0.0
           env:
             - name: EVIDENCED_MEMORY_MIB
               valueFrom:

@@ -28,7 +28,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: indexes
-          image: evidenced:0.9.0
+          image: evidenced:1.0.0
           args:
             - --build-indexes
           envFrom:

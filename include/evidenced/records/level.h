@@ -43,9 +43,10 @@ enum {
     EVD_LEVEL_READING_GUIDES = 9,   /* level 8 refuses a form with an item's tips and terms, or drops them */
     EVD_LEVEL_AI_USE = 9,           /* level 8 drops the declaration on AI when it saves the protocol */
     EVD_LEVEL_READINGS = 9,         /* a model's runs and readings are in collections that level 8 does not know */
+    EVD_LEVEL_SAFE_DEFAULTS = 10,   /* level 9 blinds a project by role unless it was made strict */
 
-    EVD_RECORDS_LEVEL = 9, /* of this version */
-    EVD_RECORDS_FLOOR = 6  /* the lowest level at which this version writes; never above the last release's level */
+    EVD_RECORDS_LEVEL = 10, /* of this version */
+    EVD_RECORDS_FLOOR = 6   /* the lowest level at which this version writes; never above the last release's level */
 };
 
 _Static_assert(EVD_RECORDS_FLOOR <= EVD_RECORDS_LEVEL, "this version may write beside itself");

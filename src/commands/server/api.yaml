@@ -16,19 +16,19 @@ operations:
     tag: Server
     summary: Read whether this release is activated
     description: Until it is, the last release can use the store, and what needs the new level is `Refused` with `notActivated`.
-    response: {activated: false, storeLevel: 8, supportedLevel: 9, heldAt: "2026-03-01T09:00:00.000Z", olderDaemons: [{version: 0.7.0, address: "evidenced-1:8080", level: 7}]}
+    response: {activated: false, storeLevel: 9, supportedLevel: 10, heldAt: "2026-03-01T09:00:00.000Z", olderDaemons: [{version: 0.7.0, address: "evidenced-1:8080", level: 7}]}
   HoldServerUpgrade:
     tag: Server
     summary: Keep this release from being activated
     description: Only over the control socket. The hold is stored, and lasts until ActivateServerUpgrade.
-    response: {activated: false, storeLevel: 8, supportedLevel: 9, heldAt: "2026-03-01T09:00:00.000Z", olderDaemons: []}
+    response: {activated: false, storeLevel: 9, supportedLevel: 10, heldAt: "2026-03-01T09:00:00.000Z", olderDaemons: []}
   ActivateServerUpgrade:
     tag: Server
     summary: Activate this release, and end the hold
     description: |
       Only over the control socket. Earlier releases can then no longer use the store. It is `Refused` with `writerFloor` while
       an older daemon runs. Daemons on MongoDB learn of it within seconds.
-    response: {activated: true, storeLevel: 9, supportedLevel: 9, heldAt: null, olderDaemons: []}
+    response: {activated: true, storeLevel: 10, supportedLevel: 10, heldAt: null, olderDaemons: []}
   ListPeople:
     tag: Server
     summary: List built-in accounts

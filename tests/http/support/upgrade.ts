@@ -13,13 +13,13 @@ import type { Review } from './review.js';
 export const onMongoDB = process.env['EVIDENCED_TEST_STORE'] === 'mongodb';
 
 /** mk/upgrade.mk builds these. */
-export const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0'] as const;
+export const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0'] as const;
 export type Release = (typeof releases)[number];
 export const since = (first: Release) => releases.slice(releases.indexOf(first));
 export const before = (end: Release) => releases.slice(0, releases.indexOf(end));
 
 /** The level of this build, once it is activated. */
-export const level = 9;
+export const level = 10;
 /** The lowest level at which this build writes. A new store with a hold has it. */
 export const floor = 6;
 /** Of a store that the release has activated. */

@@ -1,7 +1,7 @@
 // What the server's responses say about an upgrade that is under way.
 
 /** The level that the daemons of this console's release support. */
-export const RELEASE_LEVEL = 9;
+export const RELEASE_LEVEL = 10;
 /** From this level, a successor owes only the additions. */
 export const SUCCESSORS_LEVEL = 9;
 /** From this level on, a stage can offer second votes first. */
