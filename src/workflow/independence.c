@@ -1,6 +1,7 @@
 #include "evidenced/workflow/independence.h"
 
 #include "evidenced/domain/screening/independence.h"
+#include "evidenced/domain/screening/review_step.h"
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/stages/visible_totals.h"
 #include "evidenced/domain/studies/study.h"

@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/independence.h"
+#include "evidenced/domain/screening/review_step.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/arrival.h"
 #include "evidenced/domain/stages/claim.h"

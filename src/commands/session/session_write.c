@@ -2,6 +2,7 @@
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/independence.h"
+#include "evidenced/domain/screening/review_step.h"
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/stages/summary.h"

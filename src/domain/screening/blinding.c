@@ -1,13 +1,10 @@
 #include "evidenced/domain/screening/blinding.h"
 
 #include "evidenced/domain/people/authority.h"
-#include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/screening/review_step.h"
 #include "evidenced/domain/screening/screening.h"
-#include "evidenced/domain/sessions/additions.h"
-#include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
-#include "evidenced/records/list.h"
 
 #include <assert.h>
 
@@ -65,17 +62,6 @@ bool evd_outcomes_are_visible(const struct evd_membership *viewer) {
 
 /* Votes. */
 
-struct evd_review_step evd_screening_step(const struct evd_membership *viewer, const struct evd_study *study,
-                                          evd_uuid profile, const struct evd_screening_outcome *outcome) {
-    const struct evd_vote *own = evd_screening_vote(evd_screening_find(study, profile), viewer->investigator);
-    return (struct evd_review_step){.kind = EVD_SLOT_PROFILE,
-                                    .scope = profile,
-                                    .study = study,
-                                    .is_open = outcome == NULL || outcome->final.value == EVD_SCREENING_PENDING,
-                                    .is_handed_in = own != NULL && outcome != NULL &&
-                                                    evd_uuids_contain(outcome->inputs, own->decision)};
-}
-
 bool evd_screening_is_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid profile,
                               const struct evd_screening_outcome *outcome) {
     return viewer != NULL && evd_step_is_visible(viewer, evd_screening_step(viewer, study, profile, outcome));
@@ -126,22 +112,6 @@ bool evd_all_form_work_is_visible(const struct evd_membership *viewer, const str
     for (size_t i = 0; workflow != NULL && i < workflow->count; i++)
         if (hides_form(viewer, workflow->stages[i].settings, study)) return false;
     return true;
-}
-
-struct evd_review_step evd_form_step(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form,
-                                     enum evd_held_answers held) {
-    const struct evd_form_summary *entry = evd_summary_find(evd_summary_of(study), form);
-    const struct evd_summary_member *own = evd_task_reviewer(study, form, viewer->investigator);
-    bool owes = held == EVD_ANY_ANSWERS && evd_member_owes_additions(own);
-    bool awaits_viewer =
-        owes || own->state.value == EVD_SESSION_SAVED_INCOMPLETE || evd_task_admits(study, form, viewer->investigator);
-    bool counts =
-        own->state.value == EVD_SESSION_COMPLETED && evd_standing_qualifies((enum evd_standing)own->standing.value);
-    return (struct evd_review_step){.kind = EVD_SLOT_FORM,
-                                    .scope = form,
-                                    .study = study,
-                                    .is_open = entry == NULL || !entry->ready || awaits_viewer,
-                                    .is_handed_in = counts && !owes};
 }
 
 bool evd_answers_are_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form,

@@ -4,13 +4,14 @@
 #include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/review_step.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/list.h"
 
 #include <assert.h>
 
-enum { NOT_RECORDED = 1, STARTS = 2, MOST_STEPS = 4 * EVD_LIMIT_SUMMARY_FORMS };
+enum { STARTS = 2, MOST_STEPS = 4 * EVD_LIMIT_SUMMARY_FORMS };
 
 /* What a member could read. */
 
@@ -53,15 +54,14 @@ void evd_access_record(struct evd_membership *member, evd_stamp now, struct evd_
 
 /* What there was to read. */
 
-static const struct evd_step_history *find_step(const struct evd_study *study, evd_uuid scope) {
+const struct evd_step_history *evd_step_history_find(const struct evd_study *study, evd_uuid scope) {
     for (size_t i = 0; i < study->steps.count; i++)
         if (evd_uuid_equal(study->steps.items[i].scope, scope)) return &study->steps.items[i];
     return NULL;
 }
 
-/* A step that finds no room counts as not recorded. */
-static void store_step(struct evd_study *study, const struct evd_step_history *step, struct evd_arena *arena) {
-    const struct evd_step_history *old = find_step(study, step->scope);
+void evd_step_history_store(struct evd_study *study, const struct evd_step_history *step, struct evd_arena *arena) {
+    const struct evd_step_history *old = evd_step_history_find(study, step->scope);
     if (old != NULL || study->steps.count < MOST_STEPS) EVD_LIST_PUT(arena, study->steps, old, step);
 }
 
@@ -88,12 +88,12 @@ static void add_start(struct starts *starts, struct evd_work_start start) {
 
 static void add_unrecorded(struct starts *starts, evd_uuid author) {
     if (starts->count == 0 || (starts->count == 1 && !evd_uuid_equal(starts->items[0].author, author)))
-        add_start(starts, (struct evd_work_start){.author = author, .at = NOT_RECORDED});
+        add_start(starts, (struct evd_work_start){.author = author, .at = EVD_NOT_RECORDED});
 }
 
 /* Adopted work, and that of earlier versions, is only in the summary. */
 static struct starts starts_of(const struct evd_study *study, evd_uuid scope) {
-    const struct evd_step_history *step = find_step(study, scope);
+    const struct evd_step_history *step = evd_step_history_find(study, scope);
     const struct evd_profile_summary *screening = evd_screening_find(study, scope);
     const struct evd_form_summary *form = evd_summary_find(evd_summary_of(study), scope);
     struct starts starts = {0};
@@ -111,71 +111,28 @@ static struct starts starts_of(const struct evd_study *study, evd_uuid scope) {
 /* A mutable copy, with these starts. */
 static struct evd_step_history step_with(const struct evd_study *study, evd_uuid scope, struct starts starts,
                                          struct evd_arena *arena) {
-    const struct evd_step_history *stored = find_step(study, scope);
+    const struct evd_step_history *stored = evd_step_history_find(study, scope);
     struct evd_step_history step = stored != NULL ? *stored : (struct evd_step_history){.scope = scope};
     step.starts.items = evd_arena_copy(arena, starts.items, sizeof starts.items);
     step.starts.count = starts.count;
     return step;
 }
 
+struct evd_step_history evd_step_history_of(const struct evd_study *study, evd_uuid scope, struct evd_arena *arena) {
+    return step_with(study, scope, starts_of(study, scope), arena);
+}
+
 void evd_step_note_work(struct evd_study *study, evd_uuid scope, evd_uuid author, evd_stamp now,
                         struct evd_arena *arena) {
-    assert(now > NOT_RECORDED);
+    assert(now > EVD_NOT_RECORDED);
     struct starts starts = starts_of(study, scope);
     add_start(&starts, (struct evd_work_start){.author = author, .at = now});
     const struct evd_step_history step = step_with(study, scope, starts, arena);
-    store_step(study, &step, arena);
-}
-
-static bool is_ready(const struct evd_study *study, evd_uuid form) {
-    const struct evd_form_summary *entry = evd_summary_find(evd_summary_of(study), form);
-    return entry != NULL && entry->ready;
-}
-
-static void note_readiness(struct evd_study *study, evd_uuid form, evd_stamp now, struct evd_arena *arena) {
-    struct evd_step_history step = step_with(study, form, starts_of(study, form), arena);
-    const struct evd_ready_period *last = step.ready.count == 0 ? NULL : &step.ready.items[step.ready.count - 1];
-    struct evd_ready_period period = {.from = now};
-    if (last != NULL && last->until != 0) last = NULL;
-    if (!is_ready(study, form))
-        period = (struct evd_ready_period){.from = last == NULL ? NOT_RECORDED : last->from, .until = now};
-    EVD_LIST_PUT(arena, step.ready, last, &period);
-    if (step.ready.count > EVD_LIMIT_READY_PERIODS) EVD_LIST_PUT(arena, step.ready, step.ready.items, NULL);
-    store_step(study, &step, arena);
-}
-
-void evd_steps_note_readiness(struct evd_study *study, const struct evd_study *before, evd_stamp now,
-                              struct evd_arena *arena) {
-    for (size_t i = 0; i < study->steps.count; i++) {
-        struct evd_step_history step = study->steps.items[i];
-        if (!step.is_joined || step.joined_at != 0) continue;
-        step.joined_at = now;
-        store_step(study, &step, arena);
-    }
-    const struct evd_canonical_summary *earlier = evd_summary_of(before), *later = evd_summary_of(study);
-    for (size_t i = 0; i < earlier->forms.count; i++)
-        if (earlier->forms.items[i].ready && !is_ready(study, earlier->forms.items[i].form))
-            note_readiness(study, earlier->forms.items[i].form, now, arena);
-    for (size_t i = 0; i < later->forms.count; i++)
-        if (later->forms.items[i].ready && !is_ready(before, later->forms.items[i].form))
-            note_readiness(study, later->forms.items[i].form, now, arena);
-}
-
-bool evd_step_was_ready_at(const struct evd_study *study, evd_uuid form, evd_stamp stamp) {
-    const struct evd_step_history *step = find_step(study, form);
-    if (step == NULL || step->ready.count == 0) return is_ready(study, form);
-    for (const struct evd_ready_period *at = step->ready.items; at < step->ready.items + step->ready.count; at++)
-        if (at->from <= stamp && (at->until == 0 || stamp < at->until)) return true;
-    return false;
-}
-
-bool evd_step_was_ever_ready(const struct evd_study *study, evd_uuid form) {
-    const struct evd_step_history *step = find_step(study, form);
-    return is_ready(study, form) || (step != NULL && step->ready.count > 0);
+    evd_step_history_store(study, &step, arena);
 }
 
 static bool was_merged(const struct evd_study *study, evd_uuid scope) {
-    const struct evd_step_history *step = find_step(study, scope);
+    const struct evd_step_history *step = evd_step_history_find(study, scope);
     return step != NULL && step->was_merged;
 }
 
@@ -189,7 +146,7 @@ static bool may_join_informed_work(const struct evd_study *primary, const struct
 }
 
 bool evd_step_was_joined_at(const struct evd_study *study, evd_uuid form, evd_stamp stamp) {
-    const struct evd_step_history *step = find_step(study, form);
+    const struct evd_step_history *step = evd_step_history_find(study, form);
     return step != NULL && step->is_joined && step->joined_at <= stamp;
 }
 
@@ -203,7 +160,7 @@ static void merge_step(struct evd_study *primary, const struct evd_study *duplic
     step.was_merged |= was_merged(duplicate, scope) || evd_step_was_ever_ready(duplicate, scope);
     step.is_joined |=
         evd_step_was_joined_at(duplicate, scope, UINT64_MAX) || may_join_informed_work(primary, duplicate, scope);
-    store_step(primary, &step, arena);
+    evd_step_history_store(primary, &step, arena);
 }
 
 void evd_steps_merge(struct evd_study *primary, const struct evd_study *duplicate, struct evd_arena *arena) {
@@ -218,7 +175,7 @@ void evd_steps_split(struct evd_study *duplicate, struct evd_arena *arena) {
     for (size_t i = 0; i < duplicate->steps.count; i++) {
         struct evd_step_history step = duplicate->steps.items[i];
         step.was_merged = true;
-        store_step(duplicate, &step, arena);
+        evd_step_history_store(duplicate, &step, arena);
     }
 }
 
@@ -235,7 +192,7 @@ static evd_stamp colleague_since(const struct evd_membership *author, const stru
 /* With another study, or in the file from which it was adopted. */
 static bool was_shown_elsewhere(const struct evd_membership *author, const struct evd_study *study, evd_uuid scope,
                                 evd_stamp since) {
-    return was_merged(study, scope) || (author->is_strict && since == NOT_RECORDED);
+    return was_merged(study, scope) || (author->is_strict && since == EVD_NOT_RECORDED);
 }
 
 enum evd_exposure_class evd_vote_class(const struct evd_membership *author, const struct evd_study *study,
@@ -261,7 +218,7 @@ bool evd_version_may_have_been_handed_in(const struct evd_form_session_version *
 
 /* Nobody begins on a form that has its reviews. If it got them during a first attempt, it has stayed hidden since. */
 static bool was_ready_for(const struct evd_study *study, evd_uuid form, const struct evd_form_session_version *base) {
-    const struct evd_step_history *step = find_step(study, form);
+    const struct evd_step_history *step = evd_step_history_find(study, form);
     bool is_first_attempt = base != NULL && base->kind.value == EVD_VERSION_SAVE && base->counted_seq == 0 &&
                             base->access.value == EVD_EXPOSURE_INDEPENDENT;
     bool is_first_period = step != NULL && step->ready.count == 1 && step->ready.items[0].until == 0;

@@ -45,10 +45,6 @@ bool evd_totals_are_visible(const struct evd_membership *viewer, enum evd_slot_k
 /** May the viewer see settled outcomes, and totals of them? */
 bool evd_outcomes_are_visible(const struct evd_membership *viewer);
 
-/** The study's screening under this profile, as the viewer (not NULL) finds it. A NULL `outcome` is Pending. */
-struct evd_review_step evd_screening_step(const struct evd_membership *viewer, const struct evd_study *study,
-                                          evd_uuid profile, const struct evd_screening_outcome *outcome);
-
 /** May the viewer see `outcome`, which is the study's under this profile, and the votes behind it? NULL is Pending. */
 bool evd_screening_is_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid profile,
                               const struct evd_screening_outcome *outcome);
@@ -78,10 +74,6 @@ enum evd_held_answers {
     EVD_EARLIER_ANSWERS, /* nothing that the viewer still owes */
     EVD_ANY_ANSWERS      /* perhaps additions that she owes too */
 };
-
-/** The study's form, as the viewer (not NULL) finds it when she looks at such answers. */
-struct evd_review_step evd_form_step(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form,
-                                     enum evd_held_answers held);
 
 /** Apart from that, may the viewer read such answers of colleagues to this form? */
 bool evd_answers_are_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form,

@@ -17,18 +17,21 @@ struct evd_past_access evd_access_of(const struct evd_membership *member);
 /** Stores what the member could read up to `now`. Call it before a change to their roles or their blinding. */
 void evd_access_record(struct evd_membership *member, evd_stamp now, struct evd_arena *arena);
 
+/* Stands for a stamp from before the history of steps was stored. It is less than any real one. */
+enum { EVD_NOT_RECORDED = 1 };
+
+/** The stored history of the study's profile or form, or NULL. */
+const struct evd_step_history *evd_step_history_find(const struct evd_study *study, evd_uuid scope);
+
+/** A copy of that history to change and store. If there is none, a new one. */
+struct evd_step_history evd_step_history_of(const struct evd_study *study, evd_uuid scope, struct evd_arena *arena);
+
+/** Replaces the history of the step's scope. A step that finds no room counts as not recorded. */
+void evd_step_history_store(struct evd_study *study, const struct evd_step_history *step, struct evd_arena *arena);
+
 /** Call it before a vote or version is added to the study's summary. `scope` is its profile or form. */
 void evd_step_note_work(struct evd_study *study, evd_uuid scope, evd_uuid author, evd_stamp now,
                         struct evd_arena *arena);
-
-/** Records which forms gained or lost their target of reviews between `before` and `study`, and when a merge was. */
-void evd_steps_note_readiness(struct evd_study *study, const struct evd_study *before, evd_stamp now,
-                              struct evd_arena *arena);
-
-/** Had the form its target of reviews at the stamp? */
-bool evd_step_was_ready_at(const struct evd_study *study, evd_uuid form, evd_stamp stamp);
-
-bool evd_step_was_ever_ready(const struct evd_study *study, evd_uuid form);
 
 /** Call it before the duplicate's work is added to the primary's summary. */
 void evd_steps_merge(struct evd_study *primary, const struct evd_study *duplicate, struct evd_arena *arena);

@@ -3,6 +3,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/independence.h"
+#include "evidenced/domain/screening/review_step.h"
 
 static const evd_uuid ada = {{1}}, ben = {{2}}, form = {{3}}, other_form = {{4}};
 static struct evd_arena arena;
