@@ -33,7 +33,9 @@ operations:
   GetProjectTags:
     tag: Tags
     summary: List the tag names in use
-    description: The names of the caller's tags. Administrators and reconcilers also get the names that others share.
+    description: |
+      The names of the caller's tags. Administrators and reconcilers also get the names that others share. If blinding can hide
+      votes from them, those are only the names that they can see on the 200 studies whose tags changed last.
     response: *tags
 
 types:

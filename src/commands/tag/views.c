@@ -2,6 +2,7 @@
 #include "commands/tag/show.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/records/list.h"
 #include "evidenced/workflow/listing.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -69,36 +70,62 @@ const struct evd_command evd_command_get_study_tags = {
     .derive = study_derive,
 };
 
-struct project_tags_read {
-    const struct evd_tag_names *const *members;
-    size_t count;
-};
+/* A caller from whom votes may be hidden gets the names that she can see on this many of the last tagged studies. */
+enum { LAST_TAGGED_STUDIES = 200 };
 
-static void project_read(struct evd_call *call) {
-    struct project_tags_read *state = EVD_CALL_STATE(call, project_tags_read);
-    const struct evd_scan scan = {.index = EVD_INDEX_tag_names, .limit = EVD_LIMIT_PAGE_DEFAULT};
+static void add_last_tagged(struct evd_call *call, struct evd_tags *tags) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_scan scan = {.index = EVD_INDEX_changed_tags, .descending = true, .limit = LAST_TAGGED_STUDIES};
+    const struct evd_study_tags *const *records;
+    size_t count, total = 0;
+    evd_reader_scan(call, &scan, &records, &count);
+    const struct evd_study **studies = EVD_NEW_ARRAY(arena, const struct evd_study *, count);
+    for (size_t i = 0; i < count; i++) {
+        EVD_WANT(call, STUDY, records[i]->base.id, &studies[i]);
+        total += records[i]->tags.count;
+    }
+    const struct evd_workflow *workflow = evd_workflow_read(call);
     evd_reader_fetch(call);
-    state->count = evd_reader_scan_all(call, scan, &state->members);
+    tags->items = EVD_ARRAY_COPY(arena, tags->items, tags->count, total);
+    for (size_t i = 0; i < count; i++) {
+        if (!evd_study_exists(studies[i])) continue;
+        const struct evd_tags all = {records[i]->tags.items, records[i]->tags.count},
+                              visible =
+                                  evd_tags_visible(call->membership, call->caller, workflow, studies[i], all, arena);
+        for (size_t at = 0; at < visible.count; at++)
+            if (!evd_uuid_equal(visible.items[at].author, call->caller)) tags->items[tags->count++] = visible.items[at];
+    }
 }
 
-/* A name alone says nothing about any one study, so it is blinded like a total. */
-static void project_derive(struct evd_call *call) {
-    const struct project_tags_read *state = call->state;
-    bool sees_shared = evd_outcomes_are_visible(call->membership);
+/* A name such as "Exclude: rats" tells a vote, so a colleague's is listed only if some study would show it. */
+static void project_read(struct evd_call *call) {
+    struct evd_tags *tags = EVD_CALL_STATE(call, evd_tags);
+    const struct evd_scan scan = {.index = EVD_INDEX_tag_names, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    const struct evd_tag_names *const *members;
+    evd_reader_fetch(call);
+    const size_t count = evd_reader_scan_all(call, scan, &members);
+    const bool sees_all = evd_open_work_is_visible(call->membership, EVD_SLOT_PROFILE, evd_uuid_nil());
+    bool has_unlisted = false;
     size_t total = 0;
-    for (size_t i = 0; i < state->count; i++)
-        total += state->members[i]->names.count;
-    struct evd_tags tags = {.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_tag, total)};
-    for (size_t i = 0; i < state->count; i++) {
-        const struct evd_tag_names *member = state->members[i];
-        for (size_t at = 0; at < member->names.count; at++) {
-            const struct evd_tag_use *use = &member->names.items[at];
-            struct evd_tag tag = {.name = use->name, .author = member->base.id, .is_shared = use->shared_uses > 0};
-            if (evd_uuid_equal(tag.author, call->caller) || (tag.is_shared && sees_shared))
-                tags.items[tags.count++] = tag;
+    for (size_t i = 0; i < count; i++)
+        total += members[i]->names.count;
+    tags->items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_tag, total);
+    for (size_t i = 0; i < count; i++)
+        for (size_t at = 0; at < members[i]->names.count; at++) {
+            const struct evd_tag_use *use = &members[i]->names.items[at];
+            const struct evd_tag tag = {
+                .name = use->name, .author = members[i]->base.id, .is_shared = use->shared_uses > 0};
+            if (evd_uuid_equal(tag.author, call->caller) || (tag.is_shared && sees_all))
+                tags->items[tags->count++] = tag;
+            else
+                has_unlisted |= tag.is_shared;
         }
-    }
-    struct evd_tag_list list = list_of(call, tags);
+    if (has_unlisted && evd_outcomes_are_visible(call->membership)) add_last_tagged(call, tags);
+}
+
+static void project_derive(struct evd_call *call) {
+    const struct evd_tags *tags = call->state;
+    struct evd_tag_list list = list_of(call, *tags);
     evd_call_receipt(call, &evd_type_tag_list, &list);
 }
 
