@@ -12923,7 +12923,8 @@ paths:
         - Tags
       summary: List the tag names in use
       description: |-
-        The names of the caller's tags. Administrators and reconcilers also get the names that others share.
+        The names of the caller's tags. Administrators and reconcilers also get the names that others share. If blinding can hide
+        votes from them, those are only the names that they can see on the 200 studies whose tags changed last.
 
         Any role in the project may do this.
       parameters:

@@ -115,11 +115,11 @@ static bool sees_colleagues(struct evd_call *call, struct evd_gold_cut cut, cons
                             const struct later_work *work) {
     const evd_uuid form = evd_definition_version(cut.definition)->form;
     if (!evd_view_sees_form_work(call, evd_blinding_read(call, study), study, form)) return false;
-    struct evd_review_step step = evd_form_step_at(call, study, form, cut.history, cut.stamp, 0);
-    if (study->base.stamp <= cut.stamp) step.is_open |= evd_task_admits(study, form, call->caller);
+    const struct evd_review_step step = evd_form_step_with(
+        study, form, call->caller, evd_own_session_read(call, study, form, cut.history, cut.stamp, 0));
     if (!evd_step_is_visible(call->membership, step)) return false;
     return !cut.is_published || !evd_blinding_is_strict(call->membership) ||
-           !(step.is_open || work->has_unfinished || evd_task_find(study, form)->review != NULL);
+           !(step.is_open || work->has_unfinished || evd_step_was_requested_at(study, form, evd_uuid_nil(), cut.stamp));
 }
 
 /* Disputes. */

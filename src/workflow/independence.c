@@ -1,7 +1,6 @@
 #include "evidenced/workflow/independence.h"
 
 #include "evidenced/domain/screening/independence.h"
-#include "evidenced/domain/screening/review_step.h"
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/stages/visible_totals.h"
 #include "evidenced/domain/studies/study.h"
@@ -35,22 +34,21 @@ bool evd_answers_are_visible_to(struct evd_call *call, const struct evd_membersh
            !evd_additions_are_answered_on(evd_session_lacked_additions(head, own), form_version_seq);
 }
 
-struct evd_review_step evd_form_step_at(struct evd_call *call, const struct evd_study *study, evd_uuid form,
-                                        struct evd_form_history history, evd_stamp stamp, int64_t form_version_seq) {
+struct evd_own_session evd_own_session_read(struct evd_call *call, const struct evd_study *study, evd_uuid form,
+                                            struct evd_form_history history, evd_stamp stamp,
+                                            int64_t form_version_seq) {
+    struct evd_arena *arena = evd_call_arena(call);
     const struct evd_form_session *head;
     EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, form, call->caller), &head);
     evd_reader_fetch(call);
     const struct evd_session_at own = head == NULL ? ((struct evd_session_at){0}) : evd_session_at(call, head, stamp);
     const struct evd_lacked_additions lacked =
-        evd_form_history_lacked(history, stamp, own.sought_seq, call->caller, evd_call_arena(call));
-    const bool owes = own.is_completed && evd_additions_are_answered_on(lacked, form_version_seq);
-    return (struct evd_review_step){
-        .kind = EVD_SLOT_FORM,
-        .scope = form,
-        .study = study,
-        .is_open = own.is_unfinished || owes || !evd_step_was_ready_at(study, form, stamp),
-        .is_handed_in = own.is_completed && !owes &&
-                        evd_form_history_counts(history, stamp, own.form_version_seq, evd_call_arena(call))};
+        evd_form_history_lacked(history, stamp, own.sought_seq, call->caller, arena);
+    return (struct evd_own_session){.stamp = stamp,
+                                    .is_unfinished = own.is_unfinished,
+                                    .counts = own.is_completed &&
+                                              evd_form_history_counts(history, stamp, own.form_version_seq, arena),
+                                    .lacks_additions = evd_additions_are_answered_on(lacked, form_version_seq)};
 }
 
 bool evd_form_hides_votes(struct evd_call *call, evd_uuid form) {

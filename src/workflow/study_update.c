@@ -290,7 +290,7 @@ void evd_study_update_write(struct evd_call *call, const struct evd_study_update
     notify_arrivals(call, update->workflow, update->before, update->study);
     write_outcomes(call, update);
     evd_tasks_update(call, update);
-    evd_steps_note_readiness(update->study, update->before, call->stamp, evd_call_arena(call));
+    evd_steps_note_changes(update->study, update->before, call->stamp, evd_call_arena(call));
     EVD_REPLACE_RECORD(call, study, update->study);
     if (!evd_statistics_are_off(update->workflow)) evd_statistics_record(call, update->before, update->study);
     evd_ranking_record(call, update->workflow, update->before, update->study);

@@ -6,7 +6,7 @@
 #define EVIDENCED_WORKFLOW_INDEPENDENCE_H
 
 #include "evidenced/domain/forms/form_history.h"
-#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/review_step.h"
 #include "evidenced/runtime/reader.h"
 
 /** Does strict blinding hide votes in this stage from the caller? Also true while its totals are being recounted. */
@@ -24,12 +24,11 @@ bool evd_answers_are_visible_to(struct evd_call *call, const struct evd_membersh
                                 const struct evd_study *study, evd_uuid form, int64_t form_version_seq);
 
 /**
- * The caller's progress on the study's form at `stamp`, from which evd_step_is_visible decides whether she may see a
- * colleague's work. `form_version_seq` is the form version of that work; 0 stands for one without additions that she
- * owes. A request for an extra review is ignored, because its history is not stored.
+ * The caller's session on the study's form at `stamp`, for evd_form_step_with. `form_version_seq` is the form version
+ * of the work that she looks at; 0 stands for one without additions that she owes.
  */
-struct evd_review_step evd_form_step_at(struct evd_call *call, const struct evd_study *study, evd_uuid form,
-                                        struct evd_form_history history, evd_stamp stamp, int64_t form_version_seq);
+struct evd_own_session evd_own_session_read(struct evd_call *call, const struct evd_study *study, evd_uuid form,
+                                            struct evd_form_history history, evd_stamp stamp, int64_t form_version_seq);
 
 /**
  * Does a stage that uses this form hide its screening votes from the caller? Counts of the form's sessions must then be

@@ -41,9 +41,9 @@ bool evd_export_is_hidden(struct evd_call *call, struct evd_export_page *page, s
         return !evd_view_sees_form_work(call, page->blinding, entry->study, form);
     }
     if (votes_hide_form(call, page->blinding, entry->study, form)) return true;
-    /* A request for an extra review hides nothing: the step was readable before, so that review is `unknown`. */
+    const struct evd_own_session own = evd_own_session_read(call, entry->study, form, *page->history, call->cut.stamp,
+                                                            entry->version->form_version_seq);
     entry->is_withheld =
-        !evd_step_is_visible(call->membership, evd_form_step_at(call, entry->study, form, *page->history,
-                                                                call->cut.stamp, entry->version->form_version_seq));
+        !evd_step_is_visible(call->membership, evd_form_step_with(entry->study, form, call->caller, own));
     return entry->is_withheld;
 }

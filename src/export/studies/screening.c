@@ -2,7 +2,7 @@
 #include "evidenced/domain/screening/screening.h"
 
 #include "evidenced/base/array.h"
-#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/review_step.h"
 #include "export/studies/studies.h"
 
 enum { DECISIONS_PER_PAGE = 1000 };
@@ -28,14 +28,12 @@ struct evd_study_screening {
 static bool is_blinded(const struct evd_call *call, const struct evd_study *study, evd_uuid profile,
                        const struct evd_study_screening *screening) {
     if (screening->outcome == NULL) return false;
-    struct evd_review_step step = {.kind = EVD_SLOT_PROFILE,
-                                   .scope = profile,
-                                   .study = study,
-                                   .is_open = screening->outcome->final.value == EVD_SCREENING_PENDING};
+    evd_uuid own = evd_uuid_nil();
     for (size_t i = 0; i < screening->outcome->inputs.count; i++) {
         const struct evd_decision *vote = screening->decisions[i].decision;
-        step.is_handed_in |= vote != NULL && evd_uuid_equal(vote->author, call->caller);
+        if (vote != NULL && evd_uuid_equal(vote->author, call->caller)) own = vote->base.id;
     }
+    const struct evd_review_step step = evd_screening_step_with(study, profile, screening->outcome, own);
     return !evd_step_is_visible(call->membership, step) &&
            (evd_blinding_is_strict(call->membership) || evd_screening_blinds(call->membership, study, profile));
 }

@@ -112,7 +112,7 @@ START_TEST(a_form_was_ready_only_during_its_recorded_periods) {
     for (evd_stamp change = 1; change <= 2 * EVD_LIMIT_READY_PERIODS + 1; change++) {
         const struct evd_study before = study;
         study.summary = &summaries[change % 2];
-        evd_steps_note_readiness(&study, &before, 10 * change, &arena);
+        evd_steps_note_changes(&study, &before, 10 * change, &arena);
     }
     ck_assert(!evd_step_was_ready_at(&study, form, 10)); /* the oldest period is forgotten, and so hidden */
     ck_assert(!evd_step_was_ready_at(&study, form, 29));
