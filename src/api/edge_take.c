@@ -132,6 +132,8 @@ static struct evd_edge_reply *take_argument(struct evd_edge_request *request, co
     struct evd_argument argument = {.texts = texts, .count = count};
     for (size_t i = 0; i < count; i++)
         if (!parse_value(parameter, texts[i], &argument)) return refuse_value(request, parameter);
+    if (parameter->why_not_false != NULL && argument.number == 0)
+        return refuse_parameter(request, evd_text_from(parameter->name), evd_text_from(parameter->why_not_false));
     if (parameter->kind == EVD_PARAMETER_FLAG && argument.number == 0) return NULL;
     if (parameter->store != NULL) parameter->store(&request->call, &argument);
     *ret_argument = argument;

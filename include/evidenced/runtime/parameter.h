@@ -32,6 +32,8 @@ struct evd_parameter {
     const char *const *values; /* CHOICE: NULL-terminated */
     uint64_t max;
     size_t max_count; /* TEXT: how often it may be repeated; 0: once */
+    /* FLAG: set if its behaviour is the only one. `true` then changes nothing, and `false` is a 400 with this text. */
+    const char *why_not_false;
     /* Copies a given value to call->page or call->options. NULL: the command uses evd_call_argument. */
     void (*store)(struct evd_call *call, const struct evd_argument *argument);
 };
