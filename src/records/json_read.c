@@ -257,6 +257,9 @@ static bool read_object(const struct reading *reading, const struct place *place
         used += found != NULL;
         if (found == NULL && field->need != EVD_OPTIONAL)
             return REFUSE_SHAPE(reading, &member, "This member is missing.");
+        if (found != NULL && field->presence_offset != 0)
+            *(enum evd_presence *)((uint8_t *)to + field->presence_offset) =
+                json_is_null(found) ? EVD_GIVEN_NULL : EVD_GIVEN;
         if (found == NULL || (json_is_null(found) && field->need != EVD_REQUIRED)) continue;
         if (!read_member(reading, &member, field, found, (uint8_t *)to + field->offset)) return false;
     }

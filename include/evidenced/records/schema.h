@@ -8,6 +8,7 @@
  *   EVD_RECORD (T, COLLECTION)                        a stored record; begins with `struct evd_record base`
  *   EVD_STRUCT (T)                                    any other struct
  *   EVD_FIELD  (T, kind, name, "key", need)           kind: uuid, boolean, stamp, time
+ *   EVD_TRACKED(T, kind, name, "key")                 an optional EVD_FIELD of a request, with `name_presence`
  *   EVD_REF    (T, COLLECTION, name, "key", need)     the id of a record of that collection
  *   EVD_NUMBER (T, name, "key", least, most, need)    int64_t
  *   EVD_STRING (T, name, "key", max_bytes, need)      struct evd_text, UTF-8
@@ -40,6 +41,12 @@
 #include <stdint.h>
 
 enum evd_need { EVD_REQUIRED, EVD_NULLABLE, EVD_OPTIONAL };
+
+/*
+ * How a request gave a member whose default is not its zero value. Only the JSON reader sets it. It is not stored, and
+ * is no part of a request's digest, so tracking a member does not invalidate stored receipts.
+ */
+enum evd_presence { EVD_OMITTED, EVD_GIVEN_NULL, EVD_GIVEN };
 
 enum evd_kind {
     EVD_KIND_UUID,
@@ -78,8 +85,9 @@ struct evd_field {
     enum evd_kind kind;
     enum evd_need need;
     uint32_t offset;
-    uint32_t max;       /* bytes of a string, elements of a list */
-    uint32_t max_bytes; /* of each string of a list of strings */
+    uint32_t max;             /* bytes of a string, elements of a list */
+    uint32_t max_bytes;       /* of each string of a list of strings */
+    uint32_t presence_offset; /* of its enum evd_presence; 0: not tracked */
     int64_t least, most;
     const struct evd_type *of;
     const struct evd_names *names;

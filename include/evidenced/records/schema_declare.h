@@ -14,6 +14,9 @@
 #define EVD_BYTES(T, name, key, max, need)          struct evd_text name;
 #define EVD_ENUM(T, names, name, key, need)         struct evd_name name;
 #define EVD_NEST(T, of, name, key, need)            struct evd_##of *name;
+#define EVD_TRACKED(T, kind, name, key)                                                                                \
+    evd_field_##kind name;                                                                                             \
+    enum evd_presence name##_presence;
 #define EVD_LIST(T, of, name, key, max, need)                                                                          \
     struct {                                                                                                           \
         struct evd_##of *items;                                                                                        \

@@ -22,6 +22,9 @@
     enum { collection_of_##T = 0 };                                                                                    \
     static const struct evd_field fields_of_##T[] = {
 #define EVD_FIELD(T, k, name, key, need) {EVD_ROW(T, EVD_KIND_OF_##k, name, key, need)},
+#define EVD_TRACKED(T, k, name, key)                                                                                   \
+    {EVD_ROW(T, EVD_KIND_OF_##k, name, key, EVD_OPTIONAL),                                                             \
+     .presence_offset = (uint32_t)offsetof(struct evd_##T, name##_presence)},
 #define EVD_REF(T, COLLECTION, name, key, need)                                                                        \
     {EVD_ROW(T, EVD_KIND_UUID, name, key, need), .refers = EVD_IN_##COLLECTION},
 #define EVD_NUMBER(T, name, key, lo, hi, need)                                                                         \

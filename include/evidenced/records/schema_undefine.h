@@ -2,6 +2,7 @@
 #undef EVD_RECORD
 #undef EVD_STRUCT
 #undef EVD_FIELD
+#undef EVD_TRACKED
 #undef EVD_REF
 #undef EVD_NUMBER
 #undef EVD_STRING

@@ -4,6 +4,7 @@
 #include "../../support/test.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/limits.h"
+#include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
 #include "fixture.h"
 #include "specimen.h"
@@ -452,8 +453,27 @@ START_TEST(nothing_of_a_refused_text_is_in_the_message) {
 }
 END_TEST
 
+START_TEST(a_tracked_member_tells_omitted_from_null_and_false_with_one_digest) {
+    static const struct {
+        const char *body;
+        enum evd_presence presence;
+    } table[] = {{"{}", EVD_OMITTED}, {"{\"flag\":null}", EVD_GIVEN_NULL}, {"{\"flag\":false}", EVD_GIVEN}};
+    const size_t empty_document_bytes = 5;
+    for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
+        struct evd_json_fault fault;
+        struct evd_tracking read = {0};
+        arena_renew();
+        const json_t *json = evd_json_parse(evd_text_from(table[i].body), &arena, &fault);
+        ck_assert(evd_json_read(&evd_type_tracking, json, &arena, &read, &fault));
+        ck_assert_int_eq(read.flag_presence, table[i].presence);
+        ck_assert_uint_eq(evd_bson_encode(&evd_type_tracking, &read, &arena).size_bytes, empty_document_bytes);
+    }
+}
+END_TEST
+
 EVD_TEST_MAIN("records: what the JSON codec refuses", what_does_not_fit_is_refused_at_its_place,
               what_is_not_json_is_refused_whole, a_member_that_comes_twice_is_refused_at_every_depth,
               a_number_nothing_can_hold_is_refused_as_such, the_need_says_what_may_be_missing_or_null,
               a_value_of_another_type_is_refused, every_bound_holds_and_one_more_is_refused,
-              a_time_is_taken_only_as_it_is_shown, nothing_of_a_refused_text_is_in_the_message)
+              a_tracked_member_tells_omitted_from_null_and_false_with_one_digest, a_time_is_taken_only_as_it_is_shown,
+              nothing_of_a_refused_text_is_in_the_message)

@@ -19,6 +19,7 @@ struct evd_stage_rules {
 struct evd_workflow {
     struct evd_stage_rules *stages;
     size_t count;
+    bool keeps_excluded; /* of an earlier time, when results had every study that a form's stage held */
 };
 
 /** NULL when the project has no such stage. */
