@@ -88,8 +88,16 @@ groups:
           summary: The latest backup of {{ $labels.instance }} failed
           description: The Server page and the log's backup-ended event give the cause.
 
+      - alert: EvidencedBackupMissing
+        # Only the embedded store has free bytes. MongoDB is backed up with its own tools.
+        expr: evidenced_backup_last_success_timestamp_seconds == 0 and evidenced_store_free_bytes > 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has never been backed up"
+          description: Run evidenced-backup now, and schedule it daily.
+
       - alert: EvidencedBackupOld
-        # Silent until the first backup: MongoDB and disk snapshots make none.
         expr: time() - (evidenced_backup_last_success_timestamp_seconds != 0) > 48 * 3600
         labels: { severity: warning }
         annotations:

@@ -29,5 +29,19 @@ services:
       - 127.0.0.1:8080:8080
       - 127.0.0.1:8081:8081 # metrics
 
+  backup:
+    image: evidenced:1.0.0
+    pull_policy: never # built above
+    restart: unless-stopped
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    init: true
+    network_mode: none
+    volumes: ["data:/data"]
+    depends_on:
+      evidenced: { condition: service_healthy }
+    entrypoint: [sh, -c, "while :; do if evidenced-backup 14; then sleep 1d; else sleep 10m; fi; done"]
+
 volumes:
   data:

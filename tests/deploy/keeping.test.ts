@@ -3,16 +3,16 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { dirname, join, resolve } from 'node:path';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { chownSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { createInterface } from 'node:readline';
 import { after, before, test } from 'node:test';
 import { Daemon } from '../http/support/daemon.js';
-import { manifests, wrong } from './support/kubernetes.js';
+import { chart, manifests, wrong, type Thing } from './support/kubernetes.js';
 import { documents, output, programs, run, text, tool, without } from './support/tools.js';
 
 const fresh = mkdtempSync(join(tmpdir(), 'evidenced-keeping-'));
-const path = { PATH: `${resolve(programs)}:${process.env['PATH']}` };
+const path = { PATH: `${resolve(programs)}:${resolve('bin')}:${process.env['PATH']}` };
 let daemon: Daemon, data: string, kept: string;
 
 const ctl = (...words: string[]) => output('evidencectl', words, { ...path, EVIDENCED_DATA: data }).trim();
@@ -39,6 +39,22 @@ test('the drill of docs/operating/backups.md restores a backup beside the daemon
   assert.deepEqual(projects(), ['After', 'Before']);
 });
 
+const backupContainer = (things: Thing[]) =>
+  things.find(({ spec }) => spec?.template)!.spec.template.spec.containers.find(({ name }: { name: string }) => name === 'backup');
+
+test('a pod with the embedded store backs it up at once, and ends when it is told to', { skip: without(tool('kubectl')) || without(tool('helm')) }, async (context) => {
+  assert.equal(backupContainer(manifests('mongodb')), undefined);
+  assert.match(backupContainer(chart('storage.backupDays=30')).command[2], /evidenced-backup 30;/);
+  if (process.getuid?.() === 0) chownSync(data, 1, 0); // the root of a volume is not the pod's user's
+  const [shell, ...words] = backupContainer(manifests('embedded')).command;
+  const container = spawn(shell, words, { stdio: ['ignore', 'pipe', 'inherit'], env: { ...path, EVIDENCED_DATA: data }, detached: true });
+  context.after(() => process.kill(-container.pid!, 'SIGKILL')); // its sleep, as the end of a container would
+  await once(container.stdout, 'data');
+  assert.match(ctl('store', 'check', join(data, 'backups', readdirSync(join(data, 'backups'))[0]!)), /The backup is whole/);
+  container.kill('SIGTERM');
+  assert.equal((await once(container, 'exit'))[1], null);
+});
+
 test('the job for Kubernetes waits for the end of the daemon, then puts a backup in the place of the store', { skip: without(tool('kubectl')) }, async () => {
   const job = documents(text('deploy/kubernetes/embedded/restore.yaml'))[0];
   assert.deepEqual(wrong([job]), []);
@@ -57,5 +73,6 @@ test('the job for Kubernetes waits for the end of the daemon, then puts a backup
   assert.deepEqual(await ended, [0, null]);
   await daemon.restart();
   assert.deepEqual(projects(), ['Before']);
+  assert.match(ctl('access', 'confirm'), /wasUnconfirmed +no/);
   assert.equal(readdirSync(data).filter(name => name.startsWith('store-before-')).length, 1);
 });

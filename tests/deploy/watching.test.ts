@@ -101,6 +101,8 @@ const stories: { when: string; series: Record<string, string>; fire: string[] }[
   { when: 'a check found damage', series: { 'evidenced_integrity_projects{state="failed"}': '1x120' }, fire: ['EvidencedIntegrityFailed'] },
   { when: 'a file is damaged', series: { 'evidenced_store_damaged_files': '1x120' }, fire: ['EvidencedFilesDamaged'] },
   { when: 'a backup failed', series: { 'evidenced_backup_last_success_timestamp_seconds': '1x120', 'evidenced_backup_last_failure_timestamp_seconds': '0x60 3600x60' }, fire: ['EvidencedBackupFailed'] },
+  { when: 'no backup was ever made', series: { 'evidenced_backup_last_success_timestamp_seconds': '0x120' }, fire: ['EvidencedBackupMissing'] },
+  { when: 'MongoDB has its own backups', series: { 'evidenced_backup_last_success_timestamp_seconds': '0x120', 'evidenced_store_free_bytes': '0x120' }, fire: [] },
   { when: 'backups have stopped', series: { 'evidenced_backup_last_success_timestamp_seconds': '-200000x120' }, fire: ['EvidencedBackupOld'] },
   { when: 'an erasure is not purged', series: { 'evidenced_store_purge_oldest_seconds': '0+60x120' }, fire: ['EvidencedPurgeOverdue'] },
   { when: 'a restored project stays read-only', series: { 'evidenced_integrity_projects{state="read_only"}': '1x120' }, fire: ['EvidencedReadOnly'] },

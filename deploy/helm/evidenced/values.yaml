@@ -43,6 +43,7 @@ smtp:
 storage:
   size: 20Gi
   storageClass: ""
+  backupDays: 14 # how many days of daily backups /data/backups keeps
 
 # Another store than the embedded one. The secret holds `password` and `ca.crt`.
 #   uri: mongodb://evidenced@mongodb-0.mongodb,mongodb-1.mongodb/evidenced?replicaSet=rs0&authSource=admin&tls=true&tlsCAFile=/etc/evidenced/mongodb/ca.crt

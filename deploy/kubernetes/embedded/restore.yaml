@@ -1,6 +1,6 @@
 # Puts a backup in the place of the store. It is no part of the kustomization; docs/operating/backups.md, "Restoring", has the steps:
 #   kubectl scale statefulset/evidenced --replicas=0
-#   sed s/backup-2026-03-01/backup-…/ deploy/kubernetes/embedded/restore.yaml | kubectl replace --force -f -
+#   sed s/2026-03-01T030000.000Z/BACKUP/ deploy/kubernetes/embedded/restore.yaml | kubectl replace --force -f -
 #   kubectl wait --for=condition=complete --timeout=1h job/evidenced-restore && kubectl scale statefulset/evidenced --replicas=1
 apiVersion: batch/v1
 kind: Job
@@ -29,7 +29,7 @@ spec:
                 name: evidenced
           env:
             - name: BACKUP
-              value: /data/backup-2026-03-01
+              value: /data/backups/2026-03-01T030000.000Z
           command:
             - sh
             - -ec

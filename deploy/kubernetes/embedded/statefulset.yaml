@@ -90,6 +90,28 @@ spec:
             - name: jwks # a directory, so that new keys arrive; the daemon watches the file
               mountPath: /etc/evidenced/jwks
               readOnly: true
+        # Daily, into /data/backups. Copy them elsewhere too: docs/operating/backups.md.
+        - name: backup
+          image: evidenced:1.0.0
+          command:
+            - sh
+            - -c
+            - "trap exit TERM; while :; do if evidenced-backup 14; then sleep 1d; else sleep 10m; fi & wait; done"
+          resources:
+            requests:
+              cpu: 10m
+              memory: 32Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: data
+              mountPath: /data
       volumes:
         - name: jwks
           configMap:

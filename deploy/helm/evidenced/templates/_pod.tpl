@@ -123,6 +123,32 @@ spec:
           mountPath: /etc/evidenced/smtp
           readOnly: true
         {{- end }}
+    {{- if not .Values.mongodb.uri }}
+    - name: backup
+      image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+      {{- with .Values.image.pullPolicy }}
+      imagePullPolicy: {{ . }}
+      {{- end }}
+      command:
+        - sh
+        - -c
+        - "trap exit TERM; while :; do if evidenced-backup {{ .Values.storage.backupDays | default 14 }}; then sleep 1d; else sleep 10m; fi & wait; done"
+      resources:
+        requests:
+          cpu: 10m
+          memory: 32Mi
+        limits:
+          memory: 512Mi
+      securityContext:
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities:
+          drop:
+            - ALL
+      volumeMounts:
+        - name: data
+          mountPath: /data
+    {{- end }}
   volumes:
     {{- if .Values.locks.enabled }}
     - name: locks
