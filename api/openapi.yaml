@@ -36863,8 +36863,8 @@ paths:
         - Server
       summary: Confirm access after a restore
       description: |-
-        Only over the control socket. A restore that cannot tell who lost access after the backup raises an alert. With
-        `--hold-access`, it also gives everybody but the operator `StoreUnavailable`. First repeat those changes. This call then ends the
+        Only over the control socket. A restore that cannot tell who lost access after the backup raises an alert, and
+        gives everybody but the operator `StoreUnavailable`. First repeat those changes. This call then ends the
         alert and the hold on every daemon.
       parameters: []
       responses:

@@ -106,7 +106,7 @@ const struct evd_ctl_verb evd_ctl_verb_restore = {
     .summary = "Restore a backup into a data directory that has no store, and check that it opens.",
     .details = "Runs evidenced --restore BACKUP --data DIRECTORY. The daemon then verifies each project before it "
                "allows writes.",
-    .example = "evidencectl restore /backup/evidenced-2026-03-01 --data ./data --hold-access",
+    .example = "evidencectl restore /backup/evidenced-2026-03-01 --data ./data",
     .run = restore,
 };
 
@@ -189,7 +189,7 @@ const struct evd_ctl_verb evd_ctl_verb_store_restored = {
     .summary = "Record that the store was restored from a disk snapshot or by another tool.",
     .details = "Runs evidenced --record-restore. Run it before starting any daemon on the restored store. Each project "
                "is then read-only until it passes the integrity check. Afterwards, run `access confirm`.",
-    .example = "evidencectl store restored --config /etc/evidenced/evidenced.conf --hold-access",
+    .example = "evidencectl store restored --config /etc/evidenced/evidenced.conf",
     .run = store_restored,
 };
 

@@ -1,7 +1,7 @@
 /*
  * A backup gives back access that was taken away after it. The access log shows whose. Those people are disabled, and
  * the operator is told, who repeats the change and enables them. Where no log is known to have every loss, the operator
- * must confirm, and chooses whether everybody's access is held until then.
+ * must confirm, and everybody's access is held until then.
  *
  * The store remembers how much of a log it was compared with, so a start reads only the lines since the last one.
  */
@@ -13,12 +13,10 @@
 #include "evidenced/commands/integrity.h"
 #include "evidenced/runtime/access_log.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #define CHANGES "disabled and erased people, revoked rights, removed members, changed roles and account links"
 #define UNKNOWN "It is not known who else lost access after the backup. "
@@ -153,28 +151,9 @@ static void print_result(const struct comparison *comparison, FILE *out) {
     if (comparison->state.is_held)
         (void)fputs(UNKNOWN HOLD_ADVICE "\n", out);
     else if (comparison->state.is_open_unconfirmed)
-        (void)fputs("Warning: " UNKNOWN OPEN_ADVICE " To keep people out until then, run `evidencectl store restored "
-                    "--hold-access` before you start the daemon.\n",
-                    out);
+        (void)fputs("Warning: " UNKNOWN OPEN_ADVICE "\n", out);
     else if (comparison->disabled_count + comparison->cleared_count == 0)
         (void)fputs("The store has every loss of access that " EVD_ACCESS_LOG " records.\n", out);
-}
-
-/* A job in the background would be stopped by reading the terminal. */
-static bool has_terminal(FILE *out) {
-    return isatty(fileno(out)) == 1 && tcgetpgrp(STDIN_FILENO) == getpgrp();
-}
-
-static bool ask_for_hold(FILE *out) {
-    char reply[LINE_BYTES];
-    (void)fputs(UNKNOWN "Keep everybody out until you have checked that and run `evidencectl access confirm`? [Y/n] ",
-                out);
-    (void)fflush(out);
-    return fgets(reply, sizeof reply, stdin) == NULL || tolower((unsigned char)reply[strspn(reply, " \t")]) != 'n';
-}
-
-static bool is_access_option(const struct evd_config *config, const char *value) {
-    return evd_text_equal(evd_config_text(config, EVD_CONFIG_RESTORED_ACCESS), evd_text_from(value));
 }
 
 static bool require_confirmation(struct comparison *comparison, struct evd_restore *restore) {
@@ -182,10 +161,9 @@ static bool require_confirmation(struct comparison *comparison, struct evd_resto
            run(comparison, &evd_get_access_check, evd_uuid_nil(), &comparison->state, NULL);
 }
 
-bool evd_daemon_require_confirmation(struct evd_runtime *runtime, const struct evd_config *config,
-                                     struct evd_restore *restore, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
+bool evd_daemon_require_confirmation(struct evd_runtime *runtime, struct evd_restore *restore,
+                                     char ret_error[EVD_DAEMON_ERROR_BYTES]) {
     struct comparison comparison = {.runtime = runtime, .error = ret_error};
-    restore->holds_access = is_access_option(config, "hold");
     return require_confirmation(&comparison, restore);
 }
 
@@ -194,11 +172,8 @@ bool evd_daemon_restore_access(struct evd_runtime *runtime, const struct evd_con
     struct comparison comparison = {.runtime = runtime, .report = print_loss, .self = out, .error = ret_error};
     if (!select_restore_log(&comparison, evd_config_text(config, EVD_CONFIG_DATA).bytes, backup)) return false;
     /* A snapshot takes the log back with the store, and on MongoDB each daemon has only its own losses. */
-    if (backup == NULL || !comparison.state.is_complete) {
-        bool asks = is_access_option(config, "ask") && !comparison.state.is_held && has_terminal(out);
-        restore->holds_access = asks ? ask_for_hold(out) : is_access_option(config, "hold");
-        if (!require_confirmation(&comparison, restore)) return false;
-    }
+    bool may_lack_losses = backup == NULL || !comparison.state.is_complete;
+    if (may_lack_losses && !require_confirmation(&comparison, restore)) return false;
     if (!disable_undone(&comparison)) return false;
     print_result(&comparison, out);
     return true;

@@ -18,13 +18,12 @@ bool evd_daemon_check_origin(const struct evd_daemon *daemon, char ret_error[EVD
 bool evd_daemon_check_access(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
 
 /** For a restore that a starting daemon has detected. evd_daemon_check_access does the rest. */
-bool evd_daemon_require_confirmation(struct evd_runtime *runtime, const struct evd_config *config,
-                                     struct evd_restore *restore, char ret_error[EVD_DAEMON_ERROR_BYTES]);
+bool evd_daemon_require_confirmation(struct evd_runtime *runtime, struct evd_restore *restore,
+                                     char ret_error[EVD_DAEMON_ERROR_BYTES]);
 
 /**
  * Both, for the operator's restore: requires a confirmation unless the log has every loss, disables those people, and
- * tells the operator on `out`. At a terminal it may ask whether to hold access. `backup` is NULL unless an embedded
- * backup was restored from there.
+ * tells the operator on `out`. `backup` is NULL unless an embedded backup was restored from there.
  */
 bool evd_daemon_restore_access(struct evd_runtime *runtime, const struct evd_config *config, const char *backup,
                                struct evd_restore *restore, FILE *out, char ret_error[EVD_DAEMON_ERROR_BYTES]);

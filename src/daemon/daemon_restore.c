@@ -41,8 +41,10 @@ static bool run(struct evd_runtime *runtime, const struct evd_command *command, 
 
 static struct evd_restore restore_of(const struct evd_config *config, enum evd_restore_reason reason) {
     struct evd_text passwords = evd_config_text(config, EVD_CONFIG_RESTORED_PASSWORDS);
+    struct evd_text access = evd_config_text(config, EVD_CONFIG_RESTORED_ACCESS);
     return (struct evd_restore){.id = evd_uuid_random(evd_random_system()),
                                 .reason = reason,
+                                .holds_access = !evd_text_equal(access, EVD_TEXT("open")),
                                 .clears_passwords = evd_text_equal(passwords, EVD_TEXT("clear"))};
 }
 
@@ -104,7 +106,7 @@ static bool update_origin(struct evd_runtime *runtime, const struct evd_config *
     if (is_restored) {
         if (!record_restore(runtime, restore, ret_error)) return false;
         bool is_done = is_declared ? evd_daemon_restore_access(runtime, config, NULL, restore, stderr, ret_error)
-                                   : evd_daemon_require_confirmation(runtime, config, restore, ret_error);
+                                   : evd_daemon_require_confirmation(runtime, restore, ret_error);
         if (!is_done) return false;
     }
     return run(runtime, &evd_set_origin, evd_uuid_nil(), &origin, ret_error);
@@ -229,6 +231,8 @@ int evd_daemon_record_restore(const struct evd_config *config, const struct evd_
 static bool detect_restore(const struct evd_daemon *daemon, char *ret_error) {
     struct evd_restore detected = restore_of(daemon->config, EVD_RESTORE_DETECTED);
     char note[EVD_DAEMON_ERROR_BYTES] = "";
+    /* Moving a collection to another shard changes its UUID too, and must not lock everybody out. */
+    if (evd_mongo_is_sharded(daemon->store)) detected.holds_access = false;
     if (!record_in_mongodb(daemon->config, daemon->store, &detected, ret_error)) return false;
     append_password_note(&detected, note);
     const struct evd_log_field field = EVD_LOG_FIELD_TEXT("detail", evd_text_from(note));

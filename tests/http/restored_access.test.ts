@@ -1,13 +1,12 @@
 // A backup must not give back access that was taken away after it.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { test, type TestContext } from 'node:test';
 import { until } from './locks/cluster.js';
 import { Browser, operatorLink } from './support/browser.js';
 import { asOperator, type Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { confirmAccess, ctl, dataOf, evidencectl, restore } from './support/integrity.js';
+import { confirmAccess, ctl, dataOf, restore } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { refused, startTeam } from './support/sign_in.js';
@@ -18,6 +17,11 @@ const control = (daemon: Daemon, ...words: string[]) => ctl([...words, '--contro
 const backUp = (daemon: Daemon) => control(daemon, 'backup', `${dataOf(daemon)}/backup`);
 const recordRestore = (daemon: Daemon, ...flags: string[]) =>
   ctl(['store', 'restored', '--data', dataOf(daemon), ...flags], 0, { EVIDENCED_STORE: daemon.store });
+const recordDrill = (daemon: Daemon) =>
+  ctl(['store', 'restored', '--data', dataOf(daemon)], 0, {
+    EVIDENCED_STORE: daemon.store,
+    EVIDENCED_RESTORED_ACCESS: 'open',
+  });
 const HELD = /Only the operator is served until you confirm/,
   CONFIRMATION = '/v1/operator/access-confirmation',
   NIL = '00000000-0000-0000-0000-000000000000';
@@ -146,7 +150,7 @@ for (const [situation, replaceLog] of [
     await stop(daemon);
 
     replaceLog(`${dataOf(daemon)}/access-losses`);
-    assert.match(restore(daemon, 'backup', '--hold-access'), HELD);
+    assert.match(restore(daemon, 'backup'), HELD);
     await daemon.restart();
     await stop(daemon);
     await daemon.restart();
@@ -163,13 +167,13 @@ for (const [situation, replaceLog] of [
     assert.deepEqual(await statuses(kept, gone), [200, 401]);
   });
 
-test('a script that asks for no hold gets a warning, a serving daemon and a metric', async (context) => {
+test('a drill with open access gets a warning, a serving daemon and a metric', async (context) => {
   const { daemon, review, statuses } = await startReview(context);
   const member = await review.member('reviewer');
   await unconfirmedIs(daemon, { held: 0, open: 0 });
   await stop(daemon);
 
-  assert.match(recordRestore(daemon), /Warning: It is not known who else lost access.*access confirm.*--hold-access/);
+  assert.match(recordDrill(daemon), /Warning: It is not known who else lost access.*access confirm/);
   await daemon.restart();
   await stop(daemon);
   await daemon.restart();
@@ -188,7 +192,7 @@ test('the metric does not wait for a round of integrity checks', async (context)
   await stop(daemon);
   recordRestore(daemon);
   await daemon.restart();
-  await unconfirmedIs(daemon, { held: 0, open: 1 });
+  await unconfirmedIs(daemon, { held: 1, open: 0 });
   // Only set-up. It takes as long as the machine needs, and frequent scrapes would slow it down.
   await metricsInclude(daemon, `evidenced_integrity_projects{state="passed"} ${PROJECTS}\n`, {
     limitMs: Infinity,
@@ -199,32 +203,15 @@ test('the metric does not wait for a round of integrity checks', async (context)
   await unconfirmedIs(daemon, { held: 0, open: 0 });
 });
 
-test('a later restore without the option does not end a hold', async (context) => {
+test('a later restore with open access does not end a hold', async (context) => {
   const { daemon, review, statuses } = await startReview(context);
   await stop(daemon);
   recordRestore(daemon, '--hold-access');
 
-  assert.match(recordRestore(daemon), HELD);
+  assert.match(recordDrill(daemon), HELD);
   await daemon.restart();
   assert.deepEqual(await statuses(review.admin), [503]);
 });
-
-for (const [reply, status] of [
-  ['\n', 503],
-  ['\x04', 503], // Ctrl-D
-  ['no\n', 200],
-] as const)
-  test(`a terminal offers the hold, and ${JSON.stringify(reply)} gives members ${status}`, async (context) => {
-    const { daemon, review, statuses } = await startReview(context);
-    await stop(daemon);
-
-    const command = `${evidencectl} store restored --data ${dataOf(daemon)}`;
-    const env = { EVIDENCED_STORE: daemon.store, PATH: process.env['PATH'] };
-    const { stdout } = spawnSync('script', ['-qec', command, '/dev/null'], { input: reply, encoding: 'utf8', env });
-    assert.match(stdout, /Keep everybody out .*\? \[Y\/n\]/);
-    await daemon.restart();
-    assert.deepEqual(await statuses(review.admin), [status]);
-  });
 
 test('no daemon starts on an interrupted restore, so that it can be repeated', embedded, async (context) => {
   const { daemon, review, statuses } = await startReview(context);
@@ -246,7 +233,7 @@ test('a hold stops passwords too, but not the operator from making a link', asyn
   await body(signUp(new Browser(daemon), await invite(), { name: 'Bob', ...login }));
   await stop(daemon);
 
-  assert.match(recordRestore(daemon, '--hold-access'), HELD);
+  assert.match(recordRestore(daemon), HELD);
   await daemon.restart();
   assert.equal((await signIn()).status, 503);
   const link = await operatorLink(daemon);
@@ -278,10 +265,7 @@ test('a restore into another directory finds the log above its backup', embedded
   await setRoles(removed, []);
   await stop(daemon);
 
-  assert.doesNotMatch(
-    ctl(['restore', `${dataOf(daemon)}/backup`, '--data', data, '--hold-access']),
-    /until you confirm/,
-  );
+  assert.doesNotMatch(ctl(['restore', `${dataOf(daemon)}/backup`, '--data', data]), /until you confirm/);
   await daemon.restart({}, { data });
   assert.deepEqual(await statuses(kept, removed), [200, 401]);
 });

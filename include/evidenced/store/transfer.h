@@ -22,4 +22,7 @@ EVD_STORE_RESULT evd_embedded_list(struct evd_store *store, struct evd_key after
 /** The UUID that MongoDB gave a collection when it was created; nil if it reports none. */
 EVD_STORE_RESULT evd_mongo_collection_uuid(struct evd_store *store, evd_collection in, evd_uuid *ret_uuid);
 
+/** Is this MongoDB store reached through a mongos router? */
+bool evd_mongo_is_sharded(const struct evd_store *store);
+
 #endif

@@ -31,3 +31,7 @@ struct evd_store_result evd_mongo_collection_uuid(struct evd_store *store, evd_c
     mongoc_client_pool_push(mongo->pool, client);
     return (struct evd_store_result){.status = listed ? EVD_STORE_OK : EVD_STORE_UNAVAILABLE};
 }
+
+bool evd_mongo_is_sharded(const struct evd_store *store) {
+    return ((const struct evd_mongo *)store)->is_sharded;
+}

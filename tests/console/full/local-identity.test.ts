@@ -49,6 +49,6 @@ test('after a restore it keeps serving, and names the command that opens it', as
   const directory = mkdtempSync(join(tmpdir(), 'evidenced-local-'));
   t.after(() => rmSync(directory, { recursive: true }));
   const people = await peopleOf(directory);
-  ctl(['store', 'restored', '--data', `${directory}/data`, '--hold-access']);
+  ctl(['store', 'restored', '--data', `${directory}/data`]);
   assert.deepEqual(await peopleOf(directory, true), people);
 });

@@ -6,6 +6,9 @@ import { runInNewContext } from 'node:vm';
 import type { Reply } from '../support/caller.js';
 import { Daemon } from '../support/daemon.js';
 import { ReplicaSet, runCommand, Server, skipWithout } from '../support/mongodb.js';
+import { checked, confirmAccess, ctl, dataOf } from '../support/integrity.js';
+import { stop } from '../support/upgrade.js';
+import { until } from '../locks/cluster.js';
 import { Review } from '../support/review.js';
 
 /** Runs the manual's mongosh script. The server package has no mongosh, so its commands are collected and then sent. */
@@ -47,6 +50,21 @@ test('a sharded cluster', { skip: skipWithout('mongos') }, async (suite) => {
   daemons.push(await Daemon.start({ store: first }));
   const review = await Review.ready(daemons[0]!),
     reviewer = await review.member('reviewer');
+
+  await suite.test("a move to another shard holds nobody's access, but a declared restore does", async () => {
+    const daemon = daemons[0]!;
+    await stop(daemon);
+    for (const to of ['other', 'home']) await runCommand(first, { movePrimary: 'evidenced', to });
+    await daemon.restart();
+    assert.equal((await reviewer.get(review.path)).status, 200);
+
+    await stop(daemon);
+    ctl(['store', 'restored', '--data', dataOf(daemon)], 0, { EVIDENCED_STORE: first });
+    await daemon.restart();
+    assert.equal((await reviewer.get(review.path)).status, 503);
+    confirmAccess(daemon);
+    await until('the integrity check', async () => (await checked(review)).writable);
+  });
 
   await suite.test('the documented script shards a database that is in use', async () => {
     await shardAsDocumented(first);

@@ -103,7 +103,7 @@ test("after a restore with MongoDB's tools only the damaged project stays read-o
       const flags = ['--uri', store, '--quiet', `--archive=${dataOf(daemon)}/dump`];
       execFileSync('mongodump', flags);
       execFileSync('mongorestore', [...flags, '--drop']);
-      await daemon.restart({ EVIDENCED_RESTORED_ACCESS: 'hold' });
+      await daemon.restart();
       assert.match((await intact.admin.get(intact.path)).text, /access confirm/);
       confirmAccess(daemon);
       assert.deepEqual(
