@@ -29898,16 +29898,6 @@ paths:
           schema:
             type: boolean
             default: false
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - name: readable
           in: query
           description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
@@ -30013,16 +30003,6 @@ paths:
           schema:
             type: boolean
             default: false
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -30148,16 +30128,6 @@ paths:
           schema:
             type: boolean
             default: false
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - name: readable
           in: query
           description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
@@ -30272,16 +30242,6 @@ paths:
           schema:
             type: boolean
             default: false
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -30405,16 +30365,6 @@ paths:
           schema:
             type: boolean
             default: false
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - name: readable
           in: query
           description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
@@ -30525,16 +30475,6 @@ paths:
           schema:
             type: boolean
             default: false
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - name: readable
           in: query
           description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
@@ -30613,7 +30553,7 @@ paths:
         - Exports
       summary: Export references as a table
       description: |-
-        One row for each study: `studyId`, the bibliographic fields and `labels`. Importing the file restores them.
+        One row for each study: `studyId`, the bibliographic fields, `labels` and `retraction`. Importing the file restores them.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -30634,7 +30574,7 @@ paths:
             type: string
         - name: allFields
           in: query
-          description: Add the columns `referenceType`, `publisher`, `editors`, `articleNumber`, `retraction` and `supplementPaths`.
+          description: Changes nothing, because every field is always there. `false` is refused.
           schema:
             type: boolean
             default: false
@@ -30719,7 +30659,7 @@ paths:
             type: string
         - name: allFields
           in: query
-          description: Add the columns `referenceType`, `publisher`, `editors`, `articleNumber`, `retraction` and `supplementPaths`.
+          description: Changes nothing, because every field is always there. `false` is refused.
           schema:
             type: boolean
             default: false
@@ -30925,16 +30865,6 @@ paths:
           schema:
             type: boolean
             default: false
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -31092,7 +31022,7 @@ paths:
         - Exports
       summary: Export screening decisions
       description: |-
-        One row for each vote and adjudication that counts, with its reasons and notes.
+        One row for each vote and adjudication that counts, with its reasons and notes. A Maybe is an `include` whose `unsure` is true.
 
         Dormant votes are included.
 
@@ -31127,7 +31057,7 @@ paths:
             default: false
         - name: unsure
           in: query
-          description: Add a last column `unsure`, which is true for a Maybe.
+          description: Changes nothing, because the column `unsure` is always there. `false` is refused.
           schema:
             type: boolean
             default: false
@@ -31140,7 +31070,7 @@ paths:
             default: false
         - name: exposure
           in: query
-          description: Add a last column `exposureClass`. It is empty for adjudications, adopted votes and votes from before 0.6.0.
+          description: Changes nothing, because the column `exposureClass` is always there. `false` is refused.
           schema:
             type: boolean
             default: false
@@ -31235,16 +31165,6 @@ paths:
           schema:
             type: boolean
             default: false
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -31337,16 +31257,6 @@ paths:
           schema:
             type: boolean
             default: false
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - name: readable
           in: query
           description: Head the columns with words for people and the questions' labels. The rows stay the same. These headings
@@ -31455,16 +31365,6 @@ paths:
           schema:
             type: boolean
             default: false
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - name: files
           in: query
           description: Include the reports and supplements, which `files.csv` lists.
@@ -31579,16 +31479,6 @@ paths:
           schema:
             type: boolean
             default: false
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -33947,16 +33837,6 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/exports.md#as-of-exports`.
           schema:
             type: string
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -34036,16 +33916,6 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/exports.md#as-of-exports`.
           schema:
             type: string
-        - name: formatVersion
-          in: query
-          description: |-
-            1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-            the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-            characteristics as in 0.4.0. The default is the newest format.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 3
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -48877,7 +48747,7 @@ components:
           description: The snapshot whose `correctionReason` explains this value.
     GoldCounts:
       type: object
-      description: The studies in a gold export by state, and those left out. Not in format version 1.
+      description: The studies in a gold export by state, and those left out.
       required:
         - current
         - outdated
@@ -48948,6 +48818,11 @@ components:
           format: int64
           minimum: 0
           description: They are linked to a main report. Absent if there are none.
+        withdrawn:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Every extraction behind their gold was withdrawn or no longer counts. Absent if there are none.
     GoldOrigin:
       type: string
       description: "`singleReviewer`: the only candidate's value. `unanimous`: every candidate's value. `reconciled`: the

@@ -19,14 +19,12 @@ static const char *with_options(struct evd_ctl *ctl, const char *path, const cha
                                                  EVD_CTL_OPTION_PREVIOUS, EVD_CTL_OPTION_AUTHORS,
                                                  EVD_CTL_OPTION_PAPER_PART};
     const char *as_of = evd_ctl_value(ctl, EVD_CTL_OPTION_AS_OF);
-    const char *format_version = evd_ctl_value(ctl, EVD_CTL_OPTION_FORMAT_VERSION);
     struct evd_buffer target;
     evd_buffer_init(&target, &ctl->arena, 256);
     evd_buffer_print(&target, "%s%s", path, query);
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_GOLD)) evd_ctl_query(&target, "gold", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_NAMES)) evd_ctl_query(&target, "names", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_READABLE)) evd_ctl_query(&target, "readable", EVD_TEXT("true"));
-    if (evd_ctl_has(ctl, EVD_CTL_OPTION_ALL_FIELDS)) evd_ctl_query(&target, "allFields", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_FILES)) evd_ctl_query(&target, "files", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_IDS_ONLY)) evd_ctl_query(&target, "idsOnly", EVD_TEXT("true"));
     for (size_t i = 0; i < EVD_COUNT_OF(passed); i++)
@@ -34,7 +32,6 @@ static const char *with_options(struct evd_ctl *ctl, const char *path, const cha
             evd_ctl_query(&target, evd_ctl_options[passed[i]].name, evd_text_from(evd_ctl_value(ctl, passed[i])));
     evd_ctl_study_filters_add(ctl, &target);
     if (as_of != NULL) evd_ctl_query(&target, "asOf", evd_text_from(as_of));
-    if (format_version != NULL) evd_ctl_query(&target, "formatVersion", evd_text_from(format_version));
     evd_buffer_add_byte(&target, '\0');
     return (const char *)target.bytes;
 }
@@ -110,9 +107,7 @@ static enum evd_ctl_exit answers(struct evd_ctl *ctl) {
 #define EXPORTING                                                                                                      \
     (EVD_CTL_ASKING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(OUTPUT) | EVD_CTL_TAKES(SPREADSHEET_SAFE) |               \
      EVD_CTL_TAKES(SPREADSHEET_RAW) | EVD_CTL_TAKES(BOM) | EVD_CTL_TAKES(AS_OF))
-#define OF_FORM                                                                                                        \
-    (EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(GOLD) | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(IDS_ONLY) |          \
-     EVD_CTL_TAKES(FORMAT_VERSION))
+#define OF_FORM (EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(GOLD) | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(IDS_ONLY))
 
 const struct evd_ctl_verb evd_ctl_verb_export_answers = {
     .name = "export answers",
@@ -162,7 +157,7 @@ static enum evd_ctl_exit quotes(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_quotes = {
     .name = "export quotes",
     .operands = "",
-    .takes = OF_FORM & ~EVD_CTL_TAKES(FORMAT_VERSION),
+    .takes = OF_FORM,
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Export quotes as CSV: of a --form's answers, or of exclusions.",
     .run = quotes,
@@ -254,8 +249,6 @@ static enum evd_ctl_exit stream_references(struct evd_ctl *ctl, enum evd_ctl_pat
                                            enum evd_ctl_path ris) {
     if (!wants_format(ctl, EVD_CTL_OPTION_RIS, ".ris")) return stream_table(ctl, csv, xlsx);
     if (has_spreadsheet_option(ctl)) return evd_ctl_misuse(ctl, "--spreadsheet-* and --xlsx do not apply to RIS.");
-    if (evd_ctl_has(ctl, EVD_CTL_OPTION_ALL_FIELDS))
-        return evd_ctl_misuse(ctl, "RIS has every field without --all-fields.");
     return stream_text(ctl, ris);
 }
 
@@ -340,7 +333,7 @@ static enum evd_ctl_exit characteristics(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_characteristics = {
     .name = "export characteristics",
     .operands = "",
-    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(XLSX) | EVD_CTL_TAKES(FORMAT_VERSION),
+    .takes = EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(XLSX),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM),
     .summary = "Export a form's gold, one row for each study.",
     .example = "evidencectl export characteristics --form $FORM -o table1.xlsx",
@@ -442,10 +435,8 @@ const struct evd_ctl_verb evd_ctl_verb_version_reader_page = {
 
 TABLE_VERB(decisions, EXPORT_DECISIONS, EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(READABLE),
            "Export screening votes and adjudications, with reasons.");
-TABLE_VERB(outcomes, EXPORT_OUTCOMES, EVD_CTL_TAKES(FORMAT_VERSION),
-           "Export screening outcomes, one row for each study and profile.");
-TABLE_VERB(screening, EXPORT_SCREENING, EVD_CTL_TAKES(FORMAT_VERSION) | EVD_CTL_TAKES(READABLE),
-           "Export screening outcomes, one row for each study.");
+TABLE_VERB(outcomes, EXPORT_OUTCOMES, 0, "Export screening outcomes, one row for each study and profile.");
+TABLE_VERB(screening, EXPORT_SCREENING, EVD_CTL_TAKES(READABLE), "Export screening outcomes, one row for each study.");
 TABLE_VERB(studies, EXPORT_STUDIES, 0, "Export each study's status: active, merged or removed.");
 
 static enum evd_ctl_exit sources(struct evd_ctl *ctl) {
@@ -462,6 +453,7 @@ const struct evd_ctl_verb evd_ctl_verb_export_sources = {
 };
 
 static enum evd_ctl_exit stream_zip(struct evd_ctl *ctl, enum evd_ctl_path what) {
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_FORMAT_VERSION)) return evd_ctl_misuse(ctl, "There is only one format.");
     if (!evd_ctl_has(ctl, EVD_CTL_OPTION_OUTPUT) && isatty(STDOUT_FILENO) == 1)
         return evd_ctl_misuse(ctl, "A zip file is binary; give --output.");
     return stream_text(ctl, what);

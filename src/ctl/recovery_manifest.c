@@ -34,10 +34,10 @@ struct evd_text evd_recovery_export(struct evd_recovery *run, enum evd_recovery_
     bool is_answers = file == EVD_RECOVERY_ANSWERS;
     /* An import removes the spreadsheet escapes, and a load does not. */
     if (file == EVD_RECOVERY_REFERENCES)
-        return evd_recovery_download(run, EVD_CTL_PATH_EXPORT_REFERENCES_CSV, "?spreadsheet=safe&allFields=true");
+        return evd_recovery_download(run, EVD_CTL_PATH_EXPORT_REFERENCES_CSV, "?spreadsheet=safe");
     if ((is_answers ? run->form_id : run->profile_id) == NULL) return EVD_TEXT("");
     if (is_answers) return evd_recovery_download(run, EVD_CTL_PATH_EXPORT_ANSWERS_CSV, "?spreadsheet=raw&idsOnly=true");
-    return evd_recovery_download(run, EVD_CTL_PATH_EXPORT_DECISIONS, "?spreadsheet=raw&idsOnly=true&unsure=true");
+    return evd_recovery_download(run, EVD_CTL_PATH_EXPORT_DECISIONS, "?spreadsheet=raw&idsOnly=true");
 }
 
 static void write_file(struct evd_recovery *run, const char *name, struct evd_text content) {

@@ -3,13 +3,9 @@ queries:
     Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
     includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/exports.md#as-of-exports`.
   withSources: Add the column `sources`, with the name of each source that found the study.
-  formatVersion: |
-    1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
-    the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
-    characteristics as in 0.4.0. The default is the newest format.
-  unsure: Add a last column `unsure`, which is true for a Maybe.
-  exposure: Add a last column `exposureClass`. It is empty for adjudications, adopted votes and votes from before 0.6.0.
-  allFields: Add the columns `referenceType`, `publisher`, `editors`, `articleNumber`, `retraction` and `supplementPaths`.
+  unsure: Changes nothing, because the column `unsure` is always there. `false` is refused.
+  exposure: Changes nothing, because the column `exposureClass` is always there. `false` is refused.
+  allFields: Changes nothing, because every field is always there. `false` is refused.
   readable: Head the columns with words for people and the questions' labels. The rows stay the same. These headings may change between releases.
   idsOnly: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
   names: Add the reviewers' current names. An erased or unset name is empty.
@@ -65,7 +61,7 @@ operations:
     tag: Exports
     summary: Export screening decisions
     description: |
-      One row for each vote and adjudication that counts, with its reasons and notes.
+      One row for each vote and adjudication that counts, with its reasons and notes. A Maybe is an `include` whose `unsure` is true.
 
       Dormant votes are included.
     response: "study/id,kind,decision,reason\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,vote,exclude,population\r\n"
@@ -154,7 +150,7 @@ operations:
     tag: Exports
     summary: Export references as a table
     description: |
-      One row for each study: `studyId`, the bibliographic fields and `labels`. Importing the file restores them.
+      One row for each study: `studyId`, the bibliographic fields, `labels` and `retraction`. Importing the file restores them.
     response: "studyId,title,abstract\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,Aspirin and early recurrence,\r\n"
   ExportReferencesRis:
     tag: Exports
@@ -179,7 +175,7 @@ types:
     description: One reviewer's completed answers for one study.
     members: {answers: "In the order of the table's rows and columns.", reviewerName: "With `names`, if the reviewer has one.", goldState: In gold exports., consensus: "One of the study's reviewers reconciled this gold."}
   gold_counts:
-    description: The studies in a gold export by state, and those left out. Not in format version 1.
+    description: The studies in a gold export by state, and those left out.
     members: {current: Gold for which no work is due., outdated: Gold whose candidates or options changed., queried: Gold with an open or accepted query., leftOut: Studies whose gold is not exported.}
   gold_left_out:
     description: Studies whose gold is left out, by the first reason that applies.
@@ -191,6 +187,7 @@ types:
       retracted: Their gold was retracted.
       split: Their gold drew on a study that was split off.
       linked: They are linked to a main report. Absent if there are none.
+      withdrawn: Every extraction behind their gold was withdrawn or no longer counts. Absent if there are none.
   export_manifest:
     description: The export manifest.
     members: {withheldSessions: "Colleagues' completed sessions that strict blinding hides from the caller.", gold: For a gold export., dormantSessions: "Completed sessions that are left out because their study is in no stage of the form.", studies: Studies with a session in it., answers: Answers in it., cut: The point in history that it describes.}

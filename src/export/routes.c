@@ -3,8 +3,18 @@
 #include "export/stream/route.h"
 
 #define STUDIES    &evd_parameter_as_of, &evd_parameter_ids_only
-#define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names, &evd_parameter_format_version
-#define REFERENCES &evd_parameter_as_of, &evd_parameter_all_fields
+#define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names
+#define REFERENCES &evd_parameter_as_of, &all_fields
+
+#define ALWAYS_ON(key, reason)                                                                                         \
+    { .name = (key), .kind = EVD_PARAMETER_FLAG, .why_not_false = (reason) }
+
+static const struct evd_parameter unsure =
+    ALWAYS_ON("unsure", "The column unsure is always there, because a Maybe would otherwise read as an Include.");
+static const struct evd_parameter exposure = ALWAYS_ON(
+    "exposure", "The column exposureClass is always there, because it shows which votes were not independent.");
+static const struct evd_parameter all_fields =
+    ALWAYS_ON("allFields", "Every field is always there, because a retraction would otherwise be missing.");
 
 EXPORT(answers_csv, "ExportAnswersCsv", FORM("answers.csv"), answers, CSV(SESSIONS, &evd_parameter_readable));
 EXPORT(answers_xlsx, "ExportAnswersXlsx", FORM("answers.xlsx"), answers, XLSX(SESSIONS, &evd_parameter_readable));
@@ -24,12 +34,10 @@ EXPORT(studies, "ExportStudies", "exports/studies.csv", studies, CSV(STUDIES));
 EXPORT(study_sources, "ExportStudySources", "exports/study-sources.csv", study_sources, CSV(&evd_parameter_ids_only));
 EXPORT(readings, "ExportReadings", "exports/readings.csv", readings, CSV(&evd_parameter_ids_only));
 EXPORT(decisions, "ExportDecisions", "exports/decisions.csv", decisions,
-       CSV(STUDIES, &evd_parameter_names, &evd_parameter_unsure, &evd_parameter_readable, &evd_parameter_exposure));
+       CSV(STUDIES, &evd_parameter_names, &unsure, &evd_parameter_readable, &exposure));
 EXPORT(exclusion_quotes, "ExportExclusionQuotes", "exports/exclusion-quotes.csv", exclusion_quotes,
        CSV(STUDIES, &evd_parameter_names));
-EXPORT(outcomes, "ExportOutcomes", "exports/outcomes.csv", outcomes, CSV(STUDIES, &evd_parameter_format_version));
-EXPORT(screening, "ExportScreening", "exports/screening.csv", screening,
-       CSV(STUDIES, &evd_parameter_format_version, &evd_parameter_readable));
+EXPORT(outcomes, "ExportOutcomes", "exports/outcomes.csv", outcomes, CSV(STUDIES));
+EXPORT(screening, "ExportScreening", "exports/screening.csv", screening, CSV(STUDIES, &evd_parameter_readable));
 EXPORT(review, "ExportReview", "exports/review.zip", archive, .content_type = "application/zip",
-       .query = EVD_QUERY(TEXT, &evd_parameter_as_of, &evd_parameter_names, &evd_parameter_format_version,
-                          &evd_parameter_files));
+       .query = EVD_QUERY(TEXT, &evd_parameter_as_of, &evd_parameter_names, &evd_parameter_files));

@@ -138,7 +138,7 @@ test('versioned files keep their bytes through Saves, a publication, a merge and
     assert.deepEqual((await archive(review, '--as-of', earlier.manifest.cut.asOf)).versioned, earlier.versioned);
   assert.equal((await review.admin.get(`${files}/answers.ndjson?asOf=${asOf}`)).text, single.text);
   assert.equal(
-    (await review.admin.get(`${review.path}/exports/decisions.csv?asOf=${asOf}&idsOnly=true&unsure=true`)).text,
+    (await review.admin.get(`${review.path}/exports/decisions.csv?asOf=${asOf}&idsOnly=true`)).text,
     first.versioned['decisions.csv'],
   );
 });

@@ -156,9 +156,7 @@ test('deleting a stage, profile or form leaves earlier exports as they were', as
   const spare = await review.addForm(),
     screening = await Screening.add(review, single);
   const before = await archive(review),
-    asOf = ['--as-of', before.manifest.cut.asOf],
-    released = [...asOf, '--format-version', '1'];
-  const { versioned } = await archive(review, ...released);
+    asOf = ['--as-of', before.manifest.cut.asOf];
   for (const target of [
     `stages/${unchained.id}`,
     `stages/${screening.stage}`,
@@ -167,10 +165,7 @@ test('deleting a stage, profile or form leaves earlier exports as they were', as
     `forms/${spare.form}`,
   ])
     assert.equal(await remove(review, target), 'succeeded');
-  assert.deepEqual(
-    [(await archive(review, ...asOf)).versioned, (await archive(review, ...released)).versioned],
-    [before.versioned, versioned],
-  );
+  assert.deepEqual((await archive(review, ...asOf)).versioned, before.versioned);
   const now = await archive(review),
     { manifest } = now;
   assert.deepEqual(

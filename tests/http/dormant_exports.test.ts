@@ -56,23 +56,11 @@ test('screening tables give no result for a stage that the study has left', asyn
   for (const study of [corrected, disputed, excluded]) await chain.screen(study, 'exclude');
   assert.deepEqual(await results(), ['Excluded|', 'Excluded|', 'Excluded|', 'Included|', 'Included|Included']);
   assert.deepEqual(await results(`&asOf=${asOf}`), earlier);
-  assert.deepEqual(await results('&formatVersion=1'), [
-    'Excluded|Conflict',
-    'Excluded|Excluded',
-    'Excluded|Included',
-    'Included|Included',
-    'Included|Included',
-  ]);
-  const outcomes = async (query = '') =>
-    (await cells(review, `exports/outcomes.csv${query}`, 'profile/id', 'result', 'resultOfVotes'))
+  const outcomes = async () =>
+    (await cells(review, 'exports/outcomes.csv', 'profile/id', 'result', 'resultOfVotes'))
       .filter((row) => row.startsWith(fullText.profile))
       .map((row) => row.slice(fullText.profile.length + 1));
   assert.deepEqual(await outcomes(), ['Included|Included', '|Conflict', '|Excluded', '|Included', '|Included']);
-  assert.deepEqual(await outcomes('?formatVersion=1'), [
-    'Conflict|Conflict',
-    'Excluded|Excluded',
-    ...Array(3).fill('Included|Included'),
-  ]);
   assert.equal((await cells(review, 'exports/decisions.csv', 'decision')).length, 15);
 
   await chain.screen(corrected, 'include');
@@ -88,28 +76,21 @@ test('answers leave out a study that left the review, and review.zip keeps them 
   await made.vote(1, 'exclude');
   await made.vote(2, 'exclude', made.fullTexts);
   await made.markNotRetrieved(3);
-  assert.deepEqual(
-    [await titles(), await titles('?formatVersion=1'), await titles(`?asOf=${asOf}`)],
-    ['00', '00112233', '00112233'],
-  );
+  assert.deepEqual([await titles(), await titles(`?asOf=${asOf}`)], ['00', '00112233']);
   const { studies, sessions, dormantSessions } = await body(
     review.admin.get(`${review.path}/${exports}/manifest.json`),
   );
   assert.deepEqual([studies, sessions, dormantSessions], [1, 2, 6]);
   const zip = await archive(review),
-    released = await archive(review, '--format-version', '1');
+    earlier = await archive(review, '--as-of', asOf);
   assert.deepEqual(zip.cells('answers.csv', 'study/id'), [review.studies[0], review.studies[0]]);
   for (const [suffix, column] of [
     ['.csv', 'n'],
     ['-long.csv', 'answer/value'],
   ] as const) {
     const of = (from: typeof zip, name: string) => from.cells(name + suffix, 'study/id', 'reviewer/id', column);
-    assert.deepEqual([...of(zip, 'answers'), ...of(zip, 'dormant')].sort(), of(released, 'answers'));
+    assert.deepEqual([...of(zip, 'answers'), ...of(zip, 'dormant')].sort(), of(earlier, 'answers'));
   }
-  assert.deepEqual(
-    Object.keys(released.versioned).filter((name) => /dormant|adjudications/.test(name)),
-    [],
-  );
 
   await made.vote(1, 'include');
   assert.equal(await titles(), '0011');

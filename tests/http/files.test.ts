@@ -122,13 +122,13 @@ test('exported references import again field for field', async () => {
     const file = join(folder, `references.${format}`),
       copy = await Review.create(daemon);
     assert.equal((await copy.admin.get(`${copy.path}/exports/references.${format}`)).status, 200);
-    ctl(source, 'export', 'references', '--bom', '-o', file, ...(format === 'ris' ? [] : ['--all-fields']));
+    ctl(source, 'export', 'references', '--bom', '-o', file);
     const imported = await copy.admin.ask('POST', `${copy.path}/imports`, {
       text: readFileSync(file),
       headers: { 'Content-Type': 'application/octet-stream', Prefer: 'wait=30' },
     });
     assert.equal(imported.status, 200, imported.text);
-    const rows = parseRecords(ctl(copy, 'export', 'references', '--spreadsheet-raw', '--all-fields'));
+    const rows = parseRecords(ctl(copy, 'export', 'references', '--spreadsheet-raw'));
     assert.equal(rows.length, studies.length);
     for (const { studyId, ...row } of rows) {
       const filled = Object.fromEntries(Object.entries(row).filter(([, value]) => value !== ''));

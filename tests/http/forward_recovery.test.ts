@@ -71,15 +71,17 @@ function arms(...names: string[]): object[] {
 
 /** All votes and answers, with names in place of the ids that a recovery changes. */
 async function content(review: Review): Promise<string[]> {
-  const rows = [
-    (await review.admin.get(`${review.path}/exports/decisions.csv?unsure=true`)).text,
-    await answers(review),
-  ].flatMap((file) => parseRecords(file));
+  const rows = [(await review.admin.get(`${review.path}/exports/decisions.csv`)).text, await answers(review)].flatMap(
+    (file) => parseRecords(file),
+  );
   const names = new Map(rows.map((row) => [row['element/id'], row['element/name']]));
   return rows
     .map((row) =>
       Object.entries(row)
-        .filter(([name]) => !/^(study.id|profile.id|session.versionId|decisionId|adopted|decidedAt)$/.test(name))
+        .filter(
+          ([name]) =>
+            !/^(study.id|profile.id|session.versionId|decisionId|adopted|decidedAt|exposureClass)$/.test(name),
+        )
         .join()
         .replace(/[-0-9a-f]{36}/g, (id) => names.get(id) ?? id),
     )
@@ -169,9 +171,7 @@ test('studies, votes and every kind of answer are recovered once', async (contex
   assert.match((await review.admin.get(`${review.path}/audit-log`)).text, /\/adoption.*\/external-data.*\/imports/);
   assert.match(apply(), /study 0 3 0 0\nvote 0 3 0 0\nsession 0 3 0 0/);
   assert.deepEqual(await content(review), lost);
-  const references = parseRecords(
-    (await review.admin.get(`${review.path}/exports/references.csv?allFields=true`)).text,
-  );
+  const references = parseRecords((await review.admin.get(`${review.path}/exports/references.csv`)).text);
   assert.equal(references.find((row) => row['title'] === 'Mäuse')?.['retraction'], 'Gait Res. 2021;4:1');
   await verified(review);
 

@@ -61,8 +61,6 @@ test('gold of a study that left the review is not exported, and returns with the
     zip.manifest.files.find((file: { name: string }) => file.name.endsWith('/gold.csv')).gold.leftOut.excluded,
     2,
   );
-  assert.deepEqual(await made.states('&formatVersion=1'), ['0', '1', '2', '3']);
-  assert.equal((await archive(review, '--format-version', '1')).cells('gold.csv', 'gold/state').join(), ',,,');
   assert.equal(await made.file('answers.csv', earlier), bytes);
 
   const meanwhile = await asOf(made);
@@ -99,9 +97,10 @@ test('gold says whether it can be trusted, now and as of any earlier time', asyn
     history.set(await asOf(made), await made.file('answers.ndjson'));
   }
   const expected = ['current', 'outdated', 'outdated', 'queried', 'queried', 'current', 'outdated'];
+  const states = expected.map((state, at) => `${at} ${state}`);
   assert.deepEqual(
     await made.states(),
-    expected.map((state, at) => `${at} ${state}`),
+    states.filter((_, at) => at !== 2), // withdrawn
   );
   assert.deepEqual(
     (await made.file('answers.ndjson'))
@@ -120,7 +119,7 @@ test('gold says whether it can be trusted, now and as of any earlier time', asyn
         ({ title, stages }: Schemas['StudyView']) => `${title} ${stages!.flatMap(({ goldState }) => goldState ?? [])}`,
       )
       .sort();
-  assert.deepEqual(await listed(''), await made.states());
+  assert.deepEqual(await listed(''), states);
   assert.deepEqual(await listed(`&stage=${review.stage}&gold=queried`), ['3 queried', '4 queried']);
   assert.doesNotMatch(
     (await (await review.member('reviewer')).get(`${review.path}/studies?details=true`)).text,
@@ -150,7 +149,7 @@ test('gold says whether it can be trusted, now and as of any earlier time', asyn
     baseGeneration: 1,
     policy: { completed: 'notCounted' },
   });
-  assert.equal((await made.manifest()).gold!.outdated, 7);
+  assert.deepEqual([await made.states(), (await made.manifest()).gold!.leftOut.withdrawn], [[], 7]);
   for (const [time, bytes] of history) assert.equal(await made.file('answers.ndjson', time), bytes);
   await verified(review);
 });
@@ -233,10 +232,7 @@ test('retracted gold leaves the export and keeps its history', async () => {
   assert.deepEqual(await approve(review), { approved: 0, differing: 0, skipped: 1 });
   await made.change(1);
   asAdmin(review, 'task', 'retract', '--study', review.studies[1]!, '--reason', 'Both withdrew');
-  assert.deepEqual(
-    [await made.states(), await made.states('&formatVersion=1'), await made.states(earlier)],
-    [[], [], ['0 current', '1 current']],
-  );
+  assert.deepEqual([await made.states(), await made.states(earlier)], [[], ['0 current', '1 current']]);
   assert.deepEqual((await made.manifest()).gold!.leftOut, { ...none, retracted: 2 });
   await verified(review);
   assert.equal((await reconcile(admin, made.task(0), choose({ n: 90 }))).previousId, task.retractionId);

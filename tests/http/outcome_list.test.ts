@@ -182,5 +182,4 @@ test('the table of characteristics has a renamed outcome’s new name', async ()
   assert.match(table, /All-cause mortality/);
   assert.doesNotMatch(table, /Death/);
   assert.deepEqual(cells(await exported(review, 'characteristics.csv'), 'outcome'), ['All-cause mortality']);
-  assert.deepEqual(cells(await exported(review, 'characteristics.csv', '?formatVersion=3'), 'outcome'), ['Death']);
 });

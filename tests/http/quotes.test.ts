@@ -108,7 +108,6 @@ test('a quote is drafted and versioned with its answer, and bulk approval takes 
     zip = await archive(review, '--spreadsheet-raw');
   assert.deepEqual(zip.cells('gold-quotes.csv', 'answer/value', 'quote/page', 'quote/text'), gold);
   assert.deepEqual(zip.cells('quotes.csv', 'quote/sha256'), [file.sha256, file.sha256, file.sha256]);
-  assert.doesNotMatch(JSON.stringify((await archive(review, '--format-version', '1')).manifest), /quotes/);
   writeFileSync(`${dataOf(daemon)}/token`, review.admin.token, { mode: 0o600 });
   assert.equal(
     ctl([

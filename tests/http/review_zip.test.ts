@@ -41,23 +41,18 @@ test('it has criteria, stages, shared tags, frozen flows and removed records, an
   await body(admin.post(`${path}/members`, { investigatorId: admin.id, roles: ['admin', 'reviewer'] }));
   assert.deepEqual((await withheld()).slice(0, 2), ['blindedVotes 1', 'blindedTags']);
   assert.deepEqual((await archive(review)).cells('tags.csv', 'tag'), []);
-  assert.doesNotMatch(
-    JSON.stringify((await archive(review, '--format-version', '2')).manifest),
-    /withheld|criteria|formatVersion/,
-  );
 });
 
 test('paths keep any script, and the start and extension of a long name', async () => {
   const review = await Review.ready(daemon);
   for (const name of ['Иванов 2020?.pdf', `Smith${'я'.repeat(80)}.pdf`])
     await body(upload(review, review.admin, review.studies[0]!, pdf(), `name=${encodeURIComponent(name)}`));
-  const names = async (...flags: string[]) =>
-    (await archive(review, '--files', ...flags))
+  const names = async () =>
+    (await archive(review, '--files'))
       .cells('files.csv', 'path')
       .map((path) => path.split('/')[2]!.slice(14))
       .sort();
   assert.deepEqual(await names(), [`Smith${'я'.repeat(45)}.pdf`, 'Иванов_2020_.pdf']);
-  assert.deepEqual(await names('--format-version', '2'), [`${'_'.repeat(13)}2020_.pdf`, `${'_'.repeat(96)}.pdf`]);
   const response = await fetch(`${daemon.api}${review.path}/exports/review.zip?files=true`, {
     headers: { Authorization: `Bearer ${review.admin.token}` },
   });

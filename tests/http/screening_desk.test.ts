@@ -116,13 +116,6 @@ test('a Maybe counts as an Include, and is marked wherever the vote is read', as
     (await screening.conflicts())[0]!.votes!.map(({ unsure }) => unsure),
     [true, undefined],
   );
-  const lastCells = async (query: string) =>
-    (await review.admin.get(`${review.path}/exports/decisions.csv?${query}`)).text
-      .trim()
-      .split('\r\n')
-      .map((line) => line.split(',').at(-1));
-  assert.deepEqual((await lastCells('unsure=true')).sort(), ['false', 'false', 'true', 'true', 'unsure']);
-  assert.equal((await lastCells(''))[0], 'decidedAt');
 });
 
 test('my votes and my counts follow corrections, withdrawals, ties, merges and removals', async () => {

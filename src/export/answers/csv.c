@@ -31,13 +31,13 @@ static void write_place(struct evd_sheet_writer *writer, const struct evd_export
 }
 
 static void end_header(struct evd_sheet_writer *writer, const struct evd_export *export) {
-    if (export->part->gold != NULL) evd_sheet_header(writer, "gold/state");
+    if (export->part->is_gold) evd_sheet_header(writer, "gold/state");
     evd_sheet_end_row(writer);
 }
 
 static void end_row(struct evd_sheet_writer *writer, const struct evd_export *export,
                     const struct evd_export_entry *entry) {
-    if (export->part->gold != NULL) evd_sheet_text(writer, evd_name_text(&evd_names_gold_state, entry->gold_state));
+    if (export->part->is_gold) evd_sheet_text(writer, evd_name_text(&evd_names_gold_state, entry->gold_state));
     evd_sheet_end_row(writer);
 }
 

@@ -28,8 +28,8 @@ struct evd_export_entry {
     bool is_dormant;  /* the caller may see it, but its study is in no stage of the form */
     bool is_withheld; /* by strict blinding, and the caller may know that it exists */
     const struct evd_gold_snapshot *gold;
-    struct evd_name gold_state; /* none in format version 1 */
-    int64_t *tally;             /* which of the part's gold counts it adds to; NULL: none */
+    struct evd_name gold_state;
+    int64_t *tally; /* which of the part's gold counts it adds to; NULL: none */
 };
 
 /* What is carried from run to run, in the file's arena. */

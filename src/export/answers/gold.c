@@ -1,5 +1,5 @@
 /* Exports of gold. Heads and snapshots are presented as sessions and versions, so every format handles them. */
-#include "evidenced/workflow/gold_state.h"
+#include "evidenced/workflow/gold_standing.h"
 #include "evidenced/workflow/merge.h"
 #include "export/answers/export.h"
 
@@ -22,10 +22,10 @@ void evd_export_scan_gold(struct evd_call *call, struct evd_scan scan, struct ev
     page->heads = sessions;
 }
 
-/* Which count the entry's gold is left out under, or NULL. Without stages, as in format version 1, the position is open
- * or gone. */
+/* Which count the entry's gold is left out under, or NULL. */
 static int64_t *reason_to_omit(struct evd_call *call, const struct evd_workflow *workflow,
-                               const struct evd_export_entry *entry, struct evd_gold_left_out *counts) {
+                               struct evd_form_history history, const struct evd_export_entry *entry,
+                               struct evd_gold_left_out *counts) {
     struct evd_position_facts facts = evd_position_facts_at(call, workflow, entry->study, call->cut.stamp);
     switch (evd_position_for_form(workflow, entry->gold->form, &facts, evd_call_arena(call))) {
     case EVD_POSITION_GONE: return &counts->gone;
@@ -38,19 +38,40 @@ static int64_t *reason_to_omit(struct evd_call *call, const struct evd_workflow 
     case EVD_POSITION_OPEN: break;
     }
     if (entry->gold->retraction.size_bytes > 0) return &counts->retracted;
-    return evd_gold_is_split_at(call, entry->study, entry->version_id, call->cut.stamp) ? &counts->split : NULL;
+    if (evd_gold_is_split_at(call, entry->study, entry->version_id, call->cut.stamp)) return &counts->split;
+    return evd_gold_withdrawal_read(call, entry->gold, history, call->cut.stamp) ? &counts->withdrawn : NULL;
+}
+
+/* Reads the whole page's extractions in two store calls, which evd_gold_withdrawal_read would make for each study. */
+static void prefetch_extractions(struct evd_call *call, const struct evd_export_page *page) {
+    size_t count = 0;
+    for (size_t i = 0; i < page->count; i++)
+        count += page->entries[i].gold == NULL ? 0 : page->entries[i].gold->inputs.count;
+    const struct evd_form_session_version **inputs =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session_version *, count);
+    const struct evd_form_session **heads = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session *, count);
+    for (size_t i = 0, next = 0; i < page->count; i++) {
+        const struct evd_gold_snapshot *gold = page->entries[i].gold;
+        for (size_t at = 0; gold != NULL && at < gold->inputs.count; at++, next++)
+            EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[at], &inputs[next]);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        if (inputs[i] != NULL) EVD_WANT(call, FORM_SESSION, inputs[i]->session, &heads[i]);
+    evd_reader_fetch(call);
 }
 
 static void omit_gold(struct evd_call *call, const struct evd_export_part *part, struct evd_export_page *page) {
-    static const struct evd_workflow no_stages;
-    struct evd_gold_left_out uncounted;
-    const struct evd_workflow *workflow =
-        part->gold == NULL || page->count == 0 ? &no_stages : evd_workflow_at(call, call->cut.stamp);
+    if (page->count == 0) return;
+    const struct evd_form *form;
+    EVD_WANT(call, FORM, part->form, &form);
+    prefetch_extractions(call, page);
+    const struct evd_form_history history = evd_form_history_read(call, form);
+    const struct evd_workflow *workflow = evd_workflow_at(call, call->cut.stamp);
     for (struct evd_export_entry *entry = page->entries; entry < page->entries + page->count; entry++) {
         if (entry->study == NULL || entry->gold == NULL) continue;
-        int64_t *reason = reason_to_omit(call, workflow, entry, part->gold == NULL ? &uncounted : part->gold->left_out);
-        entry->left_out = reason != NULL;
-        if (part->gold != NULL) entry->tally = reason;
+        entry->tally = reason_to_omit(call, workflow, history, entry, part->gold->left_out);
+        entry->left_out = entry->tally != NULL;
     }
 }
 

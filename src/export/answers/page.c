@@ -34,7 +34,7 @@ static struct evd_export *begin(struct evd_call *call, struct evd_export_stream 
     export->published_seq = export->unread_seq = form->published_seq;
     export->part = &stream->part;
     export->sheet = &stream->sheet;
-    if (stream->part.is_gold && !evd_export_is_format_1(call)) {
+    if (stream->part.is_gold) {
         stream->part.gold = EVD_NEW(call->arena, struct evd_gold_counts);
         stream->part.gold->left_out = EVD_NEW(call->arena, struct evd_gold_left_out);
     }
@@ -93,7 +93,6 @@ static bool follow_merges(struct evd_call *call, const struct evd_export *export
 }
 
 static bool is_dormant(struct evd_call *call, struct evd_export_page *page, const struct evd_export_entry *entry) {
-    if (evd_export_is_format_1(call)) return false;
     if (page->workflow == NULL) page->workflow = evd_workflow_at(call, call->cut.stamp);
     struct evd_position_facts facts = evd_position_facts_at(call, page->workflow, entry->study, call->cut.stamp);
     return !evd_position_counts(
@@ -210,7 +209,7 @@ static void read_entries(struct evd_call *call, const struct evd_export *export)
         evd_reader_want_person(call, page->entries[i].version->author, &page->entries[i].author);
     evd_reader_fetch(call);
     read_revisions(call, page);
-    if (export->part->gold != NULL && !page->corrupt) evd_export_read_gold_states(call, export->part, page);
+    if (export->part->is_gold && !page->corrupt) evd_export_read_gold_states(call, export->part, page);
 }
 
 static void read_sessions(struct evd_call *call, const struct evd_export *export) {

@@ -8,7 +8,7 @@
 #include "export/stream/coverage.h"
 #include "synthesis/reports/analyses/analyses.h"
 
-enum { GOLD = 1, DORMANT = 2, SINCE_FORMAT_2 = 4, ON_REQUEST = 8, SINCE_FORMAT_3 = 16 };
+enum { GOLD = 1, DORMANT = 2, ON_REQUEST = 4 };
 
 struct data_set {
     const char *name;
@@ -145,10 +145,8 @@ static bool manifest_write(struct evd_call *call, struct evd_export_stream *stre
     manifest->cut = evd_cut_describe(call);
     manifest->files.items = stream->archive->files;
     manifest->files.count = stream->archive->count - 1;
-    if (!evd_export_is_before_format_3(call)) {
-        manifest->format_version = 3;
-        list_withheld(call, stream->archive, manifest);
-    }
+    manifest->format_version = 3;
+    list_withheld(call, stream->archive, manifest);
     evd_json_write(&evd_type_archive_manifest, manifest, out);
     evd_buffer_add_byte(out, '\n');
     return false;
@@ -166,32 +164,32 @@ static const struct data_set form_sets[] = {
     {"gold.csv", &evd_source_answers, "versioned", GOLD},
     {"gold-long.csv", &evd_source_answers_long, "versioned", GOLD},
     {"gold-series.csv", &evd_source_series, "versioned", GOLD},
-    {"dormant.csv", &evd_source_answers, "versioned", DORMANT | SINCE_FORMAT_2},
-    {"dormant-long.csv", &evd_source_answers_long, "versioned", DORMANT | SINCE_FORMAT_2},
-    {"quotes.csv", &evd_source_quotes, "versioned", SINCE_FORMAT_2},
-    {"gold-quotes.csv", &evd_source_quotes, "versioned", GOLD | SINCE_FORMAT_2},
-    {"dormant-quotes.csv", &evd_source_quotes, "versioned", DORMANT | SINCE_FORMAT_2},
+    {"dormant.csv", &evd_source_answers, "versioned", DORMANT},
+    {"dormant-long.csv", &evd_source_answers_long, "versioned", DORMANT},
+    {"quotes.csv", &evd_source_quotes, "versioned", 0},
+    {"gold-quotes.csv", &evd_source_quotes, "versioned", GOLD},
+    {"dormant-quotes.csv", &evd_source_quotes, "versioned", DORMANT},
 };
 
 static const struct data_set project_sets[] = {
     {"studies.csv", &evd_source_studies, "versioned", 0},
     {"decisions.csv", &evd_source_decisions, "versioned", 0},
-    {"adjudications.csv", &evd_source_adjudications, "versioned", SINCE_FORMAT_2},
-    {"exclusion-quotes.csv", &evd_source_exclusion_quotes, "versioned", SINCE_FORMAT_2},
+    {"adjudications.csv", &evd_source_adjudications, "versioned", 0},
+    {"exclusion-quotes.csv", &evd_source_exclusion_quotes, "versioned", 0},
     {"outcomes.csv", &evd_source_outcomes, "versioned", 0},
     {"screening.csv", &evd_source_screening, "versioned", 0},
-    {"links.csv", &evd_source_links, "versioned", SINCE_FORMAT_2},
-    {"analyses.csv", &evd_source_analysis_definitions, "versioned", SINCE_FORMAT_3},
+    {"links.csv", &evd_source_links, "versioned", 0},
+    {"analyses.csv", &evd_source_analysis_definitions, "versioned", 0},
     {"references.csv", &evd_source_references, "currentOnly", 0},
-    {"sources.csv", &evd_source_import_sources, "currentOnly", SINCE_FORMAT_2},
-    {"retrieval.csv", &evd_source_retrieval, "currentOnly", SINCE_FORMAT_2},
-    {"external-steps.csv", &evd_source_external_steps, "currentOnly", SINCE_FORMAT_2},
-    {"removed-references.csv", &evd_source_removed_references, "currentOnly", SINCE_FORMAT_3},
-    {"criteria.csv", &evd_source_criteria, "currentOnly", SINCE_FORMAT_3},
-    {"stages.csv", &evd_source_stages, "currentOnly", SINCE_FORMAT_3},
-    {"stopping.csv", &evd_source_stopping, "currentOnly", SINCE_FORMAT_3},
-    {"tags.csv", &evd_source_shared_tags, "currentOnly", SINCE_FORMAT_3},
-    {"frozen-reports.csv", &evd_source_frozen_reports, "currentOnly", SINCE_FORMAT_3},
+    {"sources.csv", &evd_source_import_sources, "currentOnly", 0},
+    {"retrieval.csv", &evd_source_retrieval, "currentOnly", 0},
+    {"external-steps.csv", &evd_source_external_steps, "currentOnly", 0},
+    {"removed-references.csv", &evd_source_removed_references, "currentOnly", 0},
+    {"criteria.csv", &evd_source_criteria, "currentOnly", 0},
+    {"stages.csv", &evd_source_stages, "currentOnly", 0},
+    {"stopping.csv", &evd_source_stopping, "currentOnly", 0},
+    {"tags.csv", &evd_source_shared_tags, "currentOnly", 0},
+    {"frozen-reports.csv", &evd_source_frozen_reports, "currentOnly", 0},
     {EVD_EXPORT_FILES_TABLE, &evd_source_files, "currentOnly", ON_REQUEST},
     {"people.csv", &people_source, "currentOnly", 0},
     {"manifest.json", &manifest_source, "currentOnly", 0},
@@ -216,14 +214,10 @@ static void plan_read(struct evd_call *call, const struct evd_export_stream *str
 
 static void add_file(const struct evd_call *call, struct evd_export_archive *archive, const struct data_set *set,
                      evd_uuid form, struct evd_text name) {
-    if ((set->flags & SINCE_FORMAT_2) != 0 && evd_export_is_format_1(call)) return;
-    if ((set->flags & SINCE_FORMAT_3) != 0 && evd_export_is_before_format_3(call)) return;
     if ((set->flags & ON_REQUEST) != 0 && evd_call_argument(call, &evd_parameter_files).number == 0) return;
     archive->parts[archive->count] = (struct evd_export_part){.source = set->source,
                                                               .form = form,
                                                               .is_gold = (set->flags & GOLD) != 0,
-                                                              .has_unsure = !evd_export_is_format_1(call),
-                                                              .has_all_fields = !evd_export_is_before_format_3(call),
                                                               .is_dormant = (set->flags & DORMANT) != 0};
     archive->files[archive->count++] =
         (struct evd_archive_file){.name = name, .data_class = evd_text_from(set->data_class)};

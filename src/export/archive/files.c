@@ -7,6 +7,7 @@
 #include "evidenced/workflow/file.h"
 #include "export/stream/stream.h"
 
+#include <assert.h>
 #include <ctype.h>
 
 enum { NAME_BYTES = 100, EXTENSION_BYTES = 10 };
@@ -78,25 +79,24 @@ static struct evd_text shortened(struct evd_text name, struct evd_arena *arena) 
     return evd_text_print(arena, "%.*s%.*s", start_bytes, name.bytes, extension_bytes, end - extension_bytes);
 }
 
-/* Unique, and valid on every file system. Formats 1 and 2 keep only ASCII, and the end of a long name. */
-static struct evd_text path_of(const struct evd_study_file *file, bool is_old_format, struct evd_arena *arena) {
+/* Unique, and valid on every file system. */
+static struct evd_text path_of(const struct evd_study_file *file, struct evd_arena *arena) {
     char study[EVD_UUID_TEXT_BYTES + 1], id[EVD_UUID_TEXT_BYTES + 1], name[NAME_BYTES + 1] = "";
-    struct evd_text given = is_old_format ? file->name : shortened(evd_printable_line(file->name, arena), arena);
-    size_t start = given.size_bytes > NAME_BYTES ? given.size_bytes - NAME_BYTES : 0;
+    struct evd_text given = shortened(evd_printable_line(file->name, arena), arena);
+    assert(given.size_bytes <= NAME_BYTES);
     evd_uuid_format(file->study, study);
     evd_uuid_format(file->base.id, id);
-    for (size_t i = start; i < given.size_bytes; i++) {
+    for (size_t i = 0; i < given.size_bytes; i++) {
         uint8_t byte = (uint8_t)given.bytes[i];
-        bool is_kept = isalnum(byte) || byte == '-' || (byte == '.' && i + 1 < given.size_bytes) ||
-                       (byte >= 0x80 && !is_old_format);
-        name[i - start] = (char)(is_kept ? byte : '_');
+        bool is_kept = isalnum(byte) || byte == '-' || (byte == '.' && i + 1 < given.size_bytes) || byte >= 0x80;
+        name[i] = (char)(is_kept ? byte : '_');
     }
     return evd_text_print(arena, "files/%s/%.13s-%s", study, id, name);
 }
 
 static void begin_file(struct evd_call *call, struct evd_export_stream *stream, const struct evd_study_file *file) {
     struct evd_sheet_writer writer = evd_sheet_writer(&stream->sheet, &stream->part.files->table);
-    struct evd_text path = path_of(file, evd_export_is_before_format_3(call), evd_call_arena(call));
+    struct evd_text path = path_of(file, evd_call_arena(call));
     evd_zip_begin_sized(evd_archive_zip(stream), path.bytes, file->size_bytes);
     evd_sheet_id(&writer, file->study);
     evd_sheet_id(&writer, file->base.id);

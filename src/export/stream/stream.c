@@ -11,21 +11,6 @@ enum { MOST_GATHERED_BYTES = EVD_LIMIT_RESULT_CACHE_BYTES / 8 };
 
 const struct evd_parameter evd_parameter_names = {.name = "names", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_ids_only = {.name = "idsOnly", .kind = EVD_PARAMETER_FLAG};
-const struct evd_parameter evd_parameter_unsure = {.name = "unsure", .kind = EVD_PARAMETER_FLAG};
-const struct evd_parameter evd_parameter_exposure = {.name = "exposure", .kind = EVD_PARAMETER_FLAG};
-const struct evd_parameter evd_parameter_all_fields = {.name = "allFields", .kind = EVD_PARAMETER_FLAG};
-
-const struct evd_parameter evd_parameter_format_version = {
-    .name = "formatVersion", .kind = EVD_PARAMETER_NUMBER, .max = 3};
-
-bool evd_export_is_format_1(const struct evd_call *call) {
-    return evd_call_argument(call, &evd_parameter_format_version).number == 1;
-}
-
-bool evd_export_is_before_format_3(const struct evd_call *call) {
-    uint64_t version = evd_call_argument(call, &evd_parameter_format_version).number;
-    return version == 1 || version == 2;
-}
 
 static struct evd_sheet_writer start_page(struct evd_export_stream *stream, struct evd_buffer *out, bool has_study,
                                           const char *header) {
@@ -100,14 +85,11 @@ static struct evd_export_stream *stream_new(struct evd_call *call, const struct 
         (struct evd_export_part){.source = source,
                                  .form = call->ids.form,
                                  .is_gold = evd_call_argument(call, &evd_parameter_gold).number != 0,
-                                 .has_unsure = evd_call_argument(call, &evd_parameter_unsure).number != 0,
-                                 .has_exposure = evd_call_argument(call, &evd_parameter_exposure).number != 0,
-                                 .has_all_fields = evd_call_argument(call, &evd_parameter_all_fields).number != 0,
                                  .has_names = evd_call_argument(call, &evd_parameter_names).number != 0,
                                  .has_metadata = evd_call_argument(call, &evd_parameter_ids_only).number == 0};
-    bool uses_positions = !evd_uuid_is_nil(call->ids.form) || source == &evd_source_outcomes ||
-                          source == &evd_source_screening || source == &evd_source_archive || source->is_report;
-    stream->search.covers_stages = uses_positions && !evd_export_is_format_1(call);
+    stream->search.covers_stages = !evd_uuid_is_nil(call->ids.form) || source == &evd_source_outcomes ||
+                                   source == &evd_source_screening || source == &evd_source_archive ||
+                                   source->is_report;
     evd_sheet_init(&stream->sheet, call);
     evd_arena_init_child(&stream->part_arena, call->arena, EVD_LIMIT_CALL_ARENA_BYTES);
     if (!source->is_report) return stream;

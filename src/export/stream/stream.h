@@ -42,12 +42,12 @@ bool evd_whole_file_write(struct evd_call *call, struct evd_export_stream *strea
 struct evd_export_part {
     const struct evd_export_source *source;
     evd_uuid form;
-    bool is_gold, has_names, has_metadata, has_unsure, has_exposure, has_all_fields;
+    bool is_gold, has_names, has_metadata;
     bool is_dormant; /* it holds the sessions on studies that are in no stage of the form, and no others */
     bool has_header;
     int64_t records;
     int64_t withheld;             /* outcomes whose other votes the caller may not see, or such sessions */
-    struct evd_gold_counts *gold; /* in the call's arena; NULL unless the file is gold with states */
+    struct evd_gold_counts *gold; /* in the call's arena; NULL unless the file is gold */
     struct evd_study_cursor after;
     struct evd_export *sessions;
     struct evd_export_files *files;
@@ -76,14 +76,7 @@ bool evd_export_is_current(struct evd_call *call, const struct evd_export_stream
 /** In a report's read hook: is its cut exactly the state of evd_call_revision? */
 bool evd_export_shows_revision(struct evd_call *call);
 
-extern const struct evd_parameter evd_parameter_gold, evd_parameter_names, evd_parameter_ids_only,
-    evd_parameter_format_version, evd_parameter_unsure, evd_parameter_exposure, evd_parameter_all_fields;
-
-/** Did the request ask for the rows and columns of format version 1? */
-bool evd_export_is_format_1(const struct evd_call *call);
-
-/** Or for those of 1 or 2? Version 3 changed only review.zip. */
-bool evd_export_is_before_format_3(const struct evd_call *call);
+extern const struct evd_parameter evd_parameter_gold, evd_parameter_names, evd_parameter_ids_only;
 
 /** A writer for the next page of a table. The first page gets the header. */
 struct evd_sheet_writer evd_export_page_start(struct evd_export_stream *stream, struct evd_buffer *out,

@@ -114,7 +114,7 @@ static void read_page(struct evd_call *call, const struct evd_export_part *part,
 static void read_results(struct evd_call *call, const struct evd_export_part *part,
                          struct evd_study_export_page *page) {
     read_page(call, part, page);
-    if (!evd_export_is_format_1(call)) mark_dormant(call, page);
+    mark_dormant(call, page);
 }
 
 /* As worded in the version under which the decision was made. */
@@ -181,8 +181,7 @@ static void decisions_header(struct evd_study_export_page *page) {
     evd_export_reviewer_header(&page->writer, page->part);
     evd_sheet_header(&page->writer,
                      "decisionId,kind,decision,reason,reasonLabel,subReasons,notes,unblinded,adopted,decidedAt");
-    if (page->part->has_unsure) evd_sheet_header(&page->writer, "unsure");
-    if (page->part->has_exposure) evd_sheet_header(&page->writer, "exposureClass");
+    evd_sheet_header(&page->writer, "unsure,exposureClass");
 }
 
 static bool is_hidden(const struct evd_study_screening *screening, const struct evd_decision *decision) {
@@ -217,11 +216,10 @@ static size_t decision_rows(struct evd_study_export_page *page, const struct evd
             evd_sheet_text(writer, evd_text_from(decision->unblinded ? "true" : "false"));
             evd_sheet_text(writer, evd_text_from(evd_uuid_is_nil(decision->adopted_by) ? "false" : "true"));
             evd_sheet_time(writer, decision->decided_at);
-            if (page->part->has_unsure) evd_sheet_text(writer, evd_text_from(decision->unsure ? "true" : "false"));
-            if (page->part->has_exposure)
-                evd_sheet_text(writer, decision->exposure.value == EVD_NONE_OF_exposure_class
-                                           ? EVD_TEXT("")
-                                           : evd_name_text(&evd_names_exposure_class, decision->exposure));
+            evd_sheet_text(writer, evd_text_from(decision->unsure ? "true" : "false"));
+            evd_sheet_text(writer, decision->exposure.value == EVD_NONE_OF_exposure_class
+                                       ? EVD_TEXT("")
+                                       : evd_name_text(&evd_names_exposure_class, decision->exposure));
             evd_sheet_end_row(writer);
         }
     }
@@ -276,7 +274,8 @@ static size_t adjudication_rows(struct evd_study_export_page *page, const struct
 
 static void outcomes_header(struct evd_study_export_page *page) {
     key_header(page);
-    evd_sheet_header(&page->writer, "result,reasons,reasonLabels,resultOfVotes,includes,excludes,adjudicationId");
+    evd_sheet_header(&page->writer,
+                     "result,reasons,reasonLabels,resultOfVotes,includes,excludes,adjudicationId,maybes");
 }
 
 static void write_tally(struct evd_sheet_writer *writer, const struct evd_study_screening *screening, int64_t votes) {
@@ -284,6 +283,13 @@ static void write_tally(struct evd_sheet_writer *writer, const struct evd_study_
         evd_sheet_text(writer, EVD_TEXT(""));
     else
         evd_sheet_integer(writer, votes);
+}
+
+static int64_t count_maybes(const struct evd_study_screening *screening) {
+    int64_t maybes = 0;
+    for (size_t i = 0; i < screening->outcome->inputs.count; i++)
+        maybes += screening->decisions[i].decision->unsure;
+    return maybes;
 }
 
 static size_t outcome_rows(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
@@ -298,6 +304,7 @@ static size_t outcome_rows(struct evd_study_export_page *page, const struct evd_
         write_tally(&page->writer, &entry->screenings[i], outcome->includes);
         write_tally(&page->writer, &entry->screenings[i], outcome->excludes);
         evd_sheet_id(&page->writer, outcome->adjudication);
+        write_tally(&page->writer, &entry->screenings[i], count_maybes(&entry->screenings[i]));
         evd_sheet_end_row(&page->writer);
         rows++;
     }

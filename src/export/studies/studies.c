@@ -7,8 +7,6 @@
 #include "evidenced/formats/references/reference_write.h"
 #include "evidenced/formats/spreadsheet.h"
 
-#include <assert.h>
-
 static const struct evd_study_removal *removal_at_cut(struct evd_call *call, const struct evd_study *study) {
     if (study->event_count == 0) return NULL;
     if (evd_cut_holds(call, &study->base)) return study->removed;
@@ -67,12 +65,8 @@ bool evd_study_table_write(struct evd_call *call, struct evd_export_stream *stre
     return done < page->count || page->has_more;
 }
 
-static size_t reference_columns(const struct evd_study_export_page *page) {
-    return page->part->has_all_fields ? EVD_REFERENCE_COLUMNS : EVD_REFERENCE_CORE_COLUMNS;
-}
-
 static void references_header(struct evd_study_export_page *page) {
-    for (size_t i = 0; i < reference_columns(page); i++)
+    for (size_t i = 0; i < EVD_REFERENCE_COLUMNS; i++)
         evd_sheet_header(&page->writer, evd_reference_column_name(i));
 }
 
@@ -89,12 +83,11 @@ static struct evd_text write_start(struct evd_sheet_writer *writer, const char *
     return evd_text_print(arena, EVD_CELL_CONTINUATION EVD_TEXT_FMT, column, EVD_TEXT_ARG(rest));
 }
 
-void evd_export_reference_row(struct evd_sheet_writer *writer, const struct evd_study *study, size_t columns,
+void evd_export_reference_row(struct evd_sheet_writer *writer, const struct evd_study *study,
                               const struct evd_texts *lists, size_t list_count) {
-    assert(columns <= EVD_REFERENCE_COLUMNS);
     struct evd_text continuations[EVD_REFERENCE_COLUMNS] = {{0}};
     writer->csv.is_reversible = true;
-    for (size_t i = 0; i < columns; i++) {
+    for (size_t i = 0; i < EVD_REFERENCE_COLUMNS; i++) {
         struct evd_text cell = evd_reference_cell(study, i, writer->csv.buffer->arena);
         if (strcmp(evd_reference_column_name(i), "year") == 0)
             evd_sheet_number(writer, cell);
@@ -103,14 +96,14 @@ void evd_export_reference_row(struct evd_sheet_writer *writer, const struct evd_
     }
     for (size_t i = 0; i < list_count; i++)
         evd_sheet_list(writer, lists[i]);
-    for (size_t i = 0; i < columns; i++)
+    for (size_t i = 0; i < EVD_REFERENCE_COLUMNS; i++)
         while (continuations[i].size_bytes > 0)
             continuations[i] = write_start(writer, evd_reference_column_name(i), continuations[i]);
     evd_sheet_end_row(writer);
 }
 
 static size_t reference_row(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
-    evd_export_reference_row(&page->writer, entry->study, reference_columns(page), NULL, 0);
+    evd_export_reference_row(&page->writer, entry->study, NULL, 0);
     return 1;
 }
 

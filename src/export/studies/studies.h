@@ -37,8 +37,8 @@ void evd_study_table_read(struct evd_call *call, const struct evd_export_stream 
 struct evd_outcome evd_study_table_refuse(struct evd_call *call, struct evd_export_stream *stream);
 bool evd_study_table_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out);
 
-/** The first `columns` cells of a row of references.csv, and one more cell for each of the lists. */
-void evd_export_reference_row(struct evd_sheet_writer *writer, const struct evd_study *study, size_t columns,
+/** A row of references.csv, and one more cell for each of the lists. */
+void evd_export_reference_row(struct evd_sheet_writer *writer, const struct evd_study *study,
                               const struct evd_texts *lists, size_t list_count);
 
 #define EVD_STUDY_SOURCE(name, ...)                                                                                    \

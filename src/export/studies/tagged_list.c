@@ -57,7 +57,7 @@ static void write_row(const struct tagged_list *list, struct evd_sheet_writer *w
         evd_reference_write_ris(row->study, evd_other_fields_of(row->citation, row->shows_notes, out->arena),
                                 evd_dataset_value_text(&tags, out->arena), out);
     else
-        evd_export_reference_row(writer, row->study, EVD_REFERENCE_COLUMNS, lists, list->has_sources ? 2 : 1);
+        evd_export_reference_row(writer, row->study, lists, list->has_sources ? 2 : 1);
 }
 
 void evd_tagged_list_send(struct evd_call *call, struct evd_tagged_rows rows) {

@@ -46,9 +46,9 @@ EXPORT(bias_table_xlsx, "ExportBiasTableXlsx", FORM("risk-of-bias.xlsx"), bias_t
 EXPORT(checks, "GetChecks", "checks", checks,
        .query = EVD_QUERY(EVD_FLOW_PARAMETERS, &evd_parameter_previous, UNCACHED), .answer = &evd_type_review_checks);
 EXPORT(characteristics_csv, "ExportCharacteristicsCsv", FORM("characteristics.csv"), characteristics,
-       CSV(&evd_parameter_as_of, &evd_parameter_format_version));
+       CSV(&evd_parameter_as_of));
 EXPORT(characteristics_xlsx, "ExportCharacteristicsXlsx", FORM("characteristics.xlsx"), characteristics,
-       XLSX(&evd_parameter_as_of, &evd_parameter_format_version));
+       XLSX(&evd_parameter_as_of));
 EXPORT(paper, "ExportPaper", "exports/paper.zip", paper, .content_type = "application/zip",
        .query = EVD_QUERY(UPDATE, UNCACHED));
 EXPORT(manuscript, "ExportManuscript", "exports/manuscript.json", manuscript,

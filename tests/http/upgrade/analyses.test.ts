@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { activate } from '../support/activation.js';
+import { assertKeepsCells } from '../support/added_columns.js';
 import { confirm, pooled, proposed } from '../support/analyses.js';
 import type { Schemas } from '../support/caller.js';
 import { approve } from '../support/gold.js';
@@ -15,7 +16,7 @@ import { floorLevel, replace, since, testUpgrade, upgrade, verified } from '../s
 testUpgrade(
   'gold of a release is pooled without extracting again',
   { from: since('0.3.0'), timeout: 120_000 },
-  async ({ daemon, release }) => {
+  async ({ daemon }) => {
     const review = await Review.create(daemon);
     await review.addForm({ target: 1 }, questions);
     await review.addStudies([{ title: 'A trial', authors: 'Aronson JD', year: 1948 }]);
@@ -28,10 +29,9 @@ testUpgrade(
       },
     });
     await approve(review);
-    const format = since('0.5.0').includes(release) ? '?formatVersion=3' : '';
-    const characteristics = await exported(review, 'characteristics.csv', format);
+    const characteristics = await exported(review, 'characteristics.csv');
     await upgrade(daemon);
-    assert.equal(await exported(review, 'characteristics.csv', '?formatVersion=3'), characteristics);
+    assertKeepsCells(await exported(review, 'characteristics.csv'), characteristics);
     const result = await pooled(review, await confirm(review));
     assert.deepEqual(
       [result.intervention, result.comparator, Number(result.pooled!.estimate).toFixed(4)],

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { assertKeepsCells } from '../support/added_columns.js';
 import { archive } from '../support/archive.js';
 import { Caller } from '../support/caller.js';
 import { Chain } from '../support/chain.js';
@@ -9,7 +10,7 @@ import { body } from '../support/screening.js';
 import { since, testUpgrade, upgrade } from '../support/upgrade.js';
 
 testUpgrade(
-  'a project is dumped and loaded, and its review.zip keeps its files in format 2',
+  'a project is dumped and loaded, and its review.zip keeps its tables',
   { from: since('0.3.0') },
   async ({ daemon }) => {
     const chain = await Chain.ready(daemon, 2),
@@ -19,13 +20,20 @@ testUpgrade(
     await body(upload(review, review.admin, study, report, 'name=M%C3%BCller.pdf'));
     await chain.include(study);
     await chain.extract(chain.ada, study, 'complete');
-    const flags = ['--files', '--format-version', '2', '--as-of', (await archive(review)).manifest.cut.asOf];
-    const { manifest } = await archive(review, ...flags);
+    const flags = ['--files', '--as-of', (await archive(review)).manifest.cut.asOf];
+    const released = await archive(review, ...flags);
     await upgrade(daemon);
     const file = dump(review);
     deleteProject(review);
     load(daemon, file, 0, '--keep-members');
-    assert.deepEqual((await archive(review, ...flags)).manifest, manifest);
+    const loaded = await archive(review, ...flags);
+    for (const [name, table] of Object.entries(released.versioned)) assertKeepsCells(loaded.versioned[name]!, table);
+    for (const [name, ...columns] of [
+      ['files.csv', 'study/id', 'name', 'sha256'],
+      ['references.csv', 'studyId', 'title'],
+      ['people.csv', 'reviewer/id', 'alias', 'roles'],
+    ] as const)
+      assert.deepEqual(loaded.cells(name, ...columns), released.cells(name, ...columns));
     await assertHolds(review, study, report);
     await chain.extract(chain.ben, study, 'complete');
   },

@@ -1,20 +1,21 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
+import { assertKeepsCells } from '../support/added_columns.js';
 import { Extraction } from '../support/extraction.js';
 import { approve, choose, reconcile, start, taskPath } from '../support/gold.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
 import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
-const files = ['answers.csv', 'answers-long.csv', 'answers.ndjson', 'series.csv', 'manifest.json'];
+const tables = ['answers.csv', 'answers-long.csv', 'series.csv'];
 
 testUpgrade(
-  'gold of a release is exported corrected, and format version 1 keeps its bytes',
+  'gold of a release is exported corrected, and keeps its cells as of an earlier time',
   { from: ['0.2.0'], timeout: 120_000 },
   async ({ daemon }) => {
     const made = await Extraction.done(daemon, 6, { 5: 'quasi' }),
       { review } = made;
-    const exported = (query: string) => Promise.all(files.map((name) => made.file(name, query)));
+    const exported = (query: string) => Promise.all(tables.map((name) => made.file(name, query)));
     const now = async () => `&asOf=${(await made.manifest()).cut!.asOf}`;
     await approve(review);
     const cited = await now();
@@ -23,18 +24,14 @@ testUpgrade(
     await made.query(3, true);
     await made.change(4);
     await made.mapOption();
-    const last = await now(),
-      released = [await exported(cited), await exported(last), await made.file('answers.csv')];
+    const released = await exported(cited);
     assert.deepEqual(await made.states(), ['0', '1', '2', '3', '4', '5']);
 
     await upgrade(daemon);
-    const v1 = '&formatVersion=1';
-    assert.deepEqual(
-      [await exported(cited + v1), await exported(last + v1), await made.file('answers.csv', v1)],
-      released,
-    );
-    assert.deepEqual(await made.states(), ['0 current', '2 outdated', '3 queried', '4 outdated', '5 outdated']);
-    assert.equal((await made.manifest()).gold!.leftOut.excluded, 1);
+    for (const [at, table] of (await exported(cited)).entries()) assertKeepsCells(table, released[at]!);
+    assert.deepEqual(await made.states(), ['0 current', '2 outdated', '3 queried', '5 outdated']);
+    const { excluded, withdrawn } = (await made.manifest()).gold!.leftOut;
+    assert.deepEqual([excluded, withdrawn], [1, 1]);
     assert.deepEqual(
       await made.states(cited),
       review.studies.map((_, at) => `${at} current`),

@@ -152,7 +152,8 @@ static void check_answers(struct chain *chain, const struct expected *expected) 
 /* Returns the studies whose gold is exported. */
 static study_set check_gold(struct chain *chain, const struct expected *expected) {
     struct csv_rows rows = exported(chain, export_request(chain, &evd_command_export_answers_csv, true));
-    study_set gold = expected->gold & expected->in_form, found = rows_with(chain, &rows, NULL, NULL);
+    study_set gold = expected->gold & expected->in_form & ~expected->unsupported,
+              found = rows_with(chain, &rows, NULL, NULL);
     expect_set(chain, "the gold export", found | (gold & chain->was_split), gold);
     expect_set(chain, "outdated gold", rows_with(chain, &rows, "gold/state", "outdated"), found & expected->outdated);
     expect_set(chain, "queried gold", rows_with(chain, &rows, "gold/state", "queried"), found & expected->queried);
@@ -178,24 +179,35 @@ static void check_gold_manifest(struct chain *chain, const struct expected *expe
     expect_count(chain, left_out, "notRetrieved", dormant & included);
     expect_optional_count(chain, left_out, "linked", linked);
     expect_count(chain, left_out, "retracted", expected->retracted & expected->in_form);
-    expect_count(chain, left_out, "split", expected->gold & expected->in_form & ~exported_gold);
+    /* Gold that is both split and withdrawn counts as split, and the oracle knows only that a study was split once. */
+    const study_set missing = expected->gold & expected->in_form & ~exported_gold;
+    const study_set withdrawn = missing & expected->unsupported;
+    const json_int_t counted = json_integer_value(json_object_get(left_out, "withdrawn"));
+    CHAIN_EXPECT(chain,
+                 counted >= __builtin_popcount(withdrawn & ~chain->was_split) &&
+                     counted <= __builtin_popcount(withdrawn) &&
+                     counted + json_integer_value(json_object_get(left_out, "split")) == __builtin_popcount(missing),
+                 "the manifest counts %lld withdrawn of the missing gold %#x", counted, missing);
     json_decref(manifest);
 }
 
-static bool has_formats(const struct evd_command *command) {
-    for (size_t i = 0; command->query[i] != NULL; i++)
-        if (strcmp(command->query[i]->name, "formatVersion") == 0) return true;
-    return false;
+/* Are the tables equal, apart from columns at the end of `table`? No cell may hold a line break. */
+static bool only_adds_columns(const char *table, const char *released) {
+    for (const char *end; (end = strstr(released, "\r\n")) != NULL; released = end + 2) {
+        const size_t size_bytes = (size_t)(end - released);
+        if (strncmp(table, released, size_bytes) != 0 || strspn(table + size_bytes, ",\r") == 0) return false;
+        table += strcspn(table, "\n") + 1;
+    }
+    return *table == '\0';
 }
 
 void chain_check_citation(struct chain *chain, const struct citation *citation) {
     struct asked *asked =
         chain_with(chain, chain_request(chain, citation->command, OBSERVER, NULL), "asOf", citation->as_of);
-    if (citation->is_of_release && has_formats(citation->command))
-        asked = chain_with(chain, asked, "formatVersion", "1");
     if (citation->parameter != NULL) asked = chain_with(chain, asked, citation->parameter, citation->value);
     struct streamed file = chain_download(chain, asked, NULL);
-    if (strcmp(file.bytes, citation->file.bytes) != 0)
+    const char *cited = citation->file.bytes;
+    if (citation->is_of_release ? !only_adds_columns(file.bytes, cited) : strcmp(file.bytes, cited) != 0)
         CHAIN_EXPECT(chain, false, "%s changed at its cut from\n%.1500s\nto\n%.1500s", citation->command->name,
                      citation->file.bytes, file.bytes);
     streamed_done(&file);

@@ -285,12 +285,10 @@ bool step_fold_progress(struct chain *chain, struct target at) {
 bool step_cite_export(struct chain *chain, struct target at) {
     static const struct citation exports[] = {
         {.command = &evd_command_export_screening},
-        {.command = &evd_command_export_screening, .parameter = "formatVersion", .value = "1"},
         {.command = &evd_command_export_decisions},
         {.command = &evd_command_export_outcomes},
         {.command = &evd_command_export_studies},
         {.command = &evd_command_export_answers_csv},
-        {.command = &evd_command_export_answers_csv, .parameter = "formatVersion", .value = "1"},
         {.command = &evd_command_export_answers_csv, .parameter = "gold", .value = "true"},
         {.command = &evd_command_export_manifest},
         {.command = &evd_command_export_manifest, .parameter = "gold", .value = "true"},
@@ -299,7 +297,9 @@ bool step_cite_export(struct chain *chain, struct target at) {
     if (chain->citation_count == MAX_CITATIONS) return false;
     struct citation citation = exports[below(chain, EVD_COUNT_OF(exports))];
     citation.is_of_release = chain->release != NULL;
-    if (citation.is_of_release && citation.value != NULL && strcmp(citation.value, "1") == 0) return false;
+    /* The release's other exports also hold dormant work. */
+    if (citation.is_of_release && citation.command != &evd_command_export_studies)
+        citation = (struct citation){.command = &evd_command_export_decisions, .is_of_release = true};
     struct asked *asked = chain_request(chain, citation.command, OBSERVER, NULL);
     if (citation.parameter != NULL) asked = chain_with(chain, asked, citation.parameter, citation.value);
     if (citation.is_of_release) {

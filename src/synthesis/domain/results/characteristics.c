@@ -72,17 +72,6 @@ struct evd_texts evd_characteristic_names(const struct evd_elements *elements, c
     return names;
 }
 
-struct evd_text evd_characteristic_entered_names(const struct evd_elements *elements,
-                                                 const struct evd_dataset_question *unit, struct evd_arena *arena) {
-    struct evd_buffer names;
-    evd_buffer_init(&names, arena, 64);
-    for (const struct evd_element *each = elements->items; each < elements->items + elements->count; each++)
-        if (each->question == unit)
-            evd_buffer_print(&names, "%s" EVD_TEXT_FMT, names.size_bytes == 0 ? "" : "; ",
-                             EVD_TEXT_ARG(evd_element_entered_name(each)));
-    return evd_buffer_text(&names);
-}
-
 static struct evd_text instance_names(const struct evd_elements *elements, const struct evd_dataset_question *unit,
                                       struct evd_arena *arena) {
     const struct evd_texts names = evd_characteristic_names(elements, unit, arena);

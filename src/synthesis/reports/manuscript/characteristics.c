@@ -9,9 +9,7 @@ static void header(struct evd_results_page *page) {
     for (size_t i = 0; i < columns->count; i++)
         if (evd_characteristic_is_of_study(page->form, &columns->items[i]))
             evd_sheet_text(&page->writer, columns->items[i].question->label);
-    evd_sheet_header(&page->writer, "To check");
-    if (page->results->is_earlier_format) return;
-    evd_sheet_header(&page->writer, "Study id");
+    evd_sheet_header(&page->writer, "To check,Study id");
     for (size_t i = 0; i < columns->count; i++) {
         const struct evd_question *arms = evd_characteristic_arms(page->form, &columns->items[i]);
         if (arms == NULL) continue;
@@ -34,9 +32,6 @@ static void row(struct evd_results_page *page, const struct evd_result_study *st
     for (size_t i = 0; i < columns->count; i++) {
         if (!evd_characteristic_is_of_study(page->form, &columns->items[i])) continue;
         struct evd_result_cell cell = evd_characteristic_cell(study, &columns->items[i], page->arena);
-        if (page->results->is_earlier_format && columns->items[i].question->kind == EVD_QUESTION_UNIT &&
-            cell.text.size_bytes > 0)
-            cell.text = evd_characteristic_entered_names(&study->elements, columns->items[i].question, page->arena);
         if (evd_characteristic_is_made_up(
                 study, evd_definition_question(page->form->definition, columns->items[i].question->id)))
             cell.text = EVD_TEXT("");
@@ -44,15 +39,15 @@ static void row(struct evd_results_page *page, const struct evd_result_study *st
     }
     evd_sheet_text(&page->writer,
                    evd_text_from(study->reason == EVD_NOT_OMITTED ? "" : evd_omission_sentence(study->reason)));
-    if (!page->results->is_earlier_format) evd_sheet_id(&page->writer, study->labelled->id);
-    for (size_t i = 0; !page->results->is_earlier_format && i < columns->count; i++) {
+    evd_sheet_id(&page->writer, study->labelled->id);
+    for (size_t i = 0; i < columns->count; i++) {
         const struct evd_question *arms = evd_characteristic_arms(page->form, &columns->items[i]);
         if (arms != NULL)
             evd_sheet_text(&page->writer, evd_arm_answers_text(evd_characteristic_arm_answers(
                                                                    study, arms, &columns->items[i], page->arena),
                                                                page->arena));
     }
-    for (size_t i = 0; !page->results->is_earlier_format && i < columns->count; i++)
+    for (size_t i = 0; i < columns->count; i++)
         if (evd_characteristic_is_of_results(page->form, &columns->items[i]))
             evd_sheet_text(&page->writer, evd_characteristic_result_answers(study, &columns->items[i], page->arena));
     evd_sheet_end_row(&page->writer);

@@ -1,14 +1,16 @@
 /* The included studies and the full-text exclusions. The first run reads the report, and each run sends one batch. */
 #include "evidenced/base/array.h"
+#include "evidenced/domain/references/retraction_status.h"
 #include "evidenced/formats/references/reference_write.h"
+#include "evidenced/synthesis/domain/manuscript/retractions.h"
 #include "synthesis/reports/manuscript/manuscript.h"
 #include "synthesis/reports/reader/export_read.h"
 
 #include <assert.h>
 
-static void write_citation(struct evd_sheet_writer *writer, const struct evd_study *study) {
+static void write_citation(struct evd_sheet_writer *writer, const struct evd_study *study, struct evd_text retraction) {
     const struct evd_text cells[] = {study->title, study->journal, study->volume, study->issue,
-                                     study->pages, study->doi,     study->pmid};
+                                     study->pages, study->doi,     study->pmid,   retraction};
     evd_sheet_text(writer, study->authors);
     if (study->year == 0)
         evd_sheet_text(writer, EVD_TEXT(""));
@@ -37,19 +39,20 @@ void evd_list_write_table(const struct evd_report_list *list, const struct evd_l
     static const struct evd_study no_study;
     if (batch->first == 0) {
         evd_sheet_header(writer, list->is_of_exclusions ? "Study,Reason for exclusion,Reports" : "Study,Report");
-        evd_sheet_header(writer, "Authors,Year,Title,Journal,Volume,Issue,Pages,DOI,PMID");
+        evd_sheet_header(writer, "Authors,Year,Title,Journal,Volume,Issue,Pages,DOI,PMID,Retraction");
         evd_sheet_end_row(writer);
     }
     for (size_t i = 0; i < batch->count; i++) {
         write_label(writer, list, &list->studies.items[batch->first + i]);
-        write_citation(writer, &batch->studies[i]);
+        const struct evd_retraction_status status = evd_retraction_status_at(&batch->studies[i], batch->cut_ms);
+        write_citation(writer, &batch->studies[i], evd_retraction_of_reference(status));
     }
     if (batch->first + batch->count < list->studies.count) return;
     for (const struct evd_external_exclusion *step = list->elsewhere; step != NULL; step = step->next) {
         evd_sheet_text(writer, EVD_TEXT("[Excluded elsewhere: add the references]"));
         evd_sheet_text(writer, step->reason);
         evd_sheet_integer(writer, step->count);
-        write_citation(writer, &no_study);
+        write_citation(writer, &no_study, EVD_TEXT(""));
     }
 }
 

@@ -112,7 +112,9 @@ struct evd_list_batch evd_list_batch_read(struct evd_call *call, const struct ev
                                           const struct evd_report_list *list, size_t first) {
     assert(first <= list->studies.count);
     size_t left = list->studies.count - first;
-    struct evd_list_batch batch = {.first = first, .count = left < call->page.limit ? left : call->page.limit};
+    struct evd_list_batch batch = {.first = first,
+                                   .count = left < call->page.limit ? left : call->page.limit,
+                                   .cut_ms = evd_stamp_ms(report->request.stamp)};
     const struct evd_study **stored = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, batch.count);
     for (size_t i = 0; i < batch.count; i++)
         EVD_WANT(call, STUDY, list->studies.items[first + i].id, &stored[i]);
@@ -121,7 +123,7 @@ struct evd_list_batch evd_list_batch_read(struct evd_call *call, const struct ev
     batch.citations = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, batch.count);
     for (size_t i = 0; i < batch.count; i++) {
         if (stored[i] == NULL) return (struct evd_list_batch){.outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT)};
-        batch.studies[i] = evd_study_extended_by(stored[i], evd_stamp_ms(report->request.stamp));
+        batch.studies[i] = evd_study_extended_by(stored[i], batch.cut_ms);
         if (list == &report->included)
             EVD_WANT(call, CITATION, batch.studies[i].other_fields_from, &batch.citations[i]);
     }

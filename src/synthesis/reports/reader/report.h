@@ -152,6 +152,7 @@ struct evd_list_batch {
     struct evd_study *studies;             /* with the fields of the cut */
     const struct evd_citation **citations; /* by included study: the one with its other fields, if any */
     size_t first, count;
+    int64_t cut_ms; /* the report's time, for a study's status of retraction */
 };
 
 struct evd_list_batch evd_list_batch_read(struct evd_call *call, const struct evd_report *report,

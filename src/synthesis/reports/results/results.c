@@ -70,7 +70,6 @@ static struct evd_outcome begin(struct evd_call *call, const struct evd_result_f
     struct evd_arena *arena = state->report->request.arena;
     state->results = EVD_NEW(arena, struct evd_results);
     *state->results = (struct evd_results){.format = format, .form = &state->report->forms->results, .arena = arena};
-    state->results->is_earlier_format = evd_call_argument(call, &evd_parameter_format_version).count > 0;
     if (format->study == NULL) state->results->cursor.next = state->report->forms->studies.count;
     state->results->is_for_journal = evd_call_argument(call, &evd_parameter_journal).number != 0;
     return evd_results_begin(state->results, evd_call_arena(call));

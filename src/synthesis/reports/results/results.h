@@ -21,7 +21,6 @@ struct evd_results {
     size_t rows_written; /* of the study that did not fit in the last piece */
     bool has_header;
     bool is_for_journal;           /* of a figure */
-    bool is_earlier_format;        /* any formatVersion: the columns of 0.4.0 */
     struct evd_gold_cursor cursor; /* of a file that is sent while it is read */
 };
 

@@ -101,10 +101,7 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
     about: 'For a reference manager or a bulk update.',
     files: (['ris', 'xlsx', 'csv'] as const).map((type) => ({
       name: `references.${type}`,
-      load: ({ api }) =>
-        type === 'ris'
-          ? api.file('/exports/references.ris', {})
-          : api.file(`/exports/references.${type}`, {}, { allFields: true }),
+      load: ({ api }) => api.file(`/exports/references.${type}`, {}),
     })),
   },
   {
@@ -125,7 +122,7 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
     files: [
       {
         name: 'decisions.csv',
-        load: ({ api, names, readable }) => api.file('/exports/decisions.csv', {}, { names, readable, unsure: true }),
+        load: ({ api, names, readable }) => api.file('/exports/decisions.csv', {}, { names, readable }),
       },
     ],
   },

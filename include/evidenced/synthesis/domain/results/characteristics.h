@@ -25,10 +25,6 @@ bool evd_characteristic_is_made_up(const struct evd_result_study *study, const s
 struct evd_texts evd_characteristic_names(const struct evd_elements *elements, const struct evd_dataset_question *unit,
                                           struct evd_arena *arena);
 
-/** Those names as they were entered, joined, which is what the earlier export format has. */
-struct evd_text evd_characteristic_entered_names(const struct evd_elements *elements,
-                                                 const struct evd_dataset_question *unit, struct evd_arena *arena);
-
 /** Is the column's question asked for each result? */
 bool evd_characteristic_is_of_results(const struct evd_result_form *form, const struct evd_result_column *column);
 
