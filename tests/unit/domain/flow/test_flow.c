@@ -31,7 +31,7 @@ static struct evd_workflow chain(bool has_shortcut) {
         stage_rules[i] = (struct evd_stage_rules){
             .stage = &stages[i], .settings = &settings[i], .profile = profile, .required = required};
     }
-    return (struct evd_workflow){stage_rules, PROFILES + has_shortcut};
+    return (struct evd_workflow){.stages = stage_rules, .count = PROFILES + has_shortcut};
 }
 
 /* One letter for each profile: Included, Excluded, Pending with one vote, or no votes. */

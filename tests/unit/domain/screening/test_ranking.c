@@ -77,7 +77,7 @@ START_TEST(a_label_is_the_settled_outcome_or_else_any_include) {
     const struct evd_stage stage = {.base.id = {{2}}};
     const struct evd_settings_version settings = {.stage = stage.base.id, .profile = profile.base.id};
     struct evd_stage_rules rules = {.stage = &stage, .settings = &settings, .profile = &profile};
-    const struct evd_workflow workflow = {&rules, 1};
+    const struct evd_workflow workflow = {.stages = &rules, .count = 1};
     rules.workflow = &workflow;
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
         struct evd_study study = {.base.id = {{3}}, .random_key = 1};
