@@ -33,13 +33,23 @@ static struct evd_key key_of(const struct evd_call *call, const struct evd_type 
     return (struct evd_key){.project = project, .id = record->id, .in = type->in};
 }
 
+/* Readers rely on the decoder's bounds. A record that exceeded one could be stored, but never be read again. */
+static struct evd_image encode(struct evd_call *call, const struct evd_type *type, const struct evd_record *record) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_field *list = evd_bson_overlong_list(type, record);
+    if (list != NULL)
+        evd_attempt_settle_size(call, list->max,
+                                evd_text_print(arena, "entries in the stored list `%s`", list->key).bytes);
+    return evd_bson_encode(type, record, arena);
+}
+
 static void insert(struct evd_call *call, enum evd_write_kind kind, const struct evd_type *type,
                    struct evd_record *record) {
     struct evd_key key = key_of(call, type, record);
     record->project_id = key.project;
     record->version = 1;
     record->stamp = call->stamp;
-    struct evd_image after = evd_bson_encode(type, record, evd_call_arena(call));
+    struct evd_image after = encode(call, type, record);
     const struct evd_read_entry *read = evd_reads_find(call->reads, key);
     bool is_absent = read != NULL && read < call->reads->entries + call->reads->fetched && read->image.size_bytes == 0;
     add(call, (struct evd_write){.kind = kind, .key = key, .after = after, .was_read = is_absent});
@@ -118,7 +128,7 @@ void evd_writes_replace(struct evd_call *call, const struct evd_type *type, stru
     if (type->in == EVD_IN_STUDY) evd_locking_stamp(call, (struct evd_study *)record);
     record->version = read->image.version + 1;
     record->stamp = call->stamp;
-    struct evd_image after = evd_bson_encode(type, record, evd_call_arena(call));
+    struct evd_image after = encode(call, type, record);
     add(call,
         (struct evd_write){.kind = EVD_REPLACE, .key = key, .before = read->image, .after = after, .was_read = true});
 }
