@@ -376,6 +376,31 @@ START_TEST(next_passes_over_a_future_study) {
 }
 END_TEST
 
+static void expect_of_admin(const struct evd_command *command, const char *body, enum evd_outcome_code code) {
+    const struct evd_ids ids = {.project = house.project};
+    expect_outcome(ask(&house, command, ids, house.admin, command_id(key++), body), code);
+}
+
+/* A change of a study reads every stage, to find the study's position in each. */
+START_TEST(a_future_stage_stops_the_other_stages_and_new_studies_but_no_read) {
+    evd_arena_init(&arena, 16 * EVD_MIB);
+    house_open(&house, 0);
+    house_furnish(&house, 1, 2);
+    house.clock.wall_ms += 3 * HOUR_MS;
+    expect_of_admin(&evd_command_create_stage, "{\"name\":\"Unrelated\"}", EVD_OK);
+    house.clock.wall_ms -= 3 * HOUR_MS;
+    const struct evd_ids ids = {.project = house.project, .stage = house.stage};
+    expect_outcome(ask(&house, &evd_command_next_study, ids, person(1), command_id(key++), "{}"), EVD_CLOCK_DRIFT);
+    expect_outcome(asked_end(begin_save()), EVD_CLOCK_DRIFT);
+    expect_of_admin(&evd_command_add_studies, "{\"studies\":[{\"title\":\"New\"}]}", EVD_CLOCK_DRIFT);
+    expect_outcome(ask(&house, &evd_command_get_study, session_ids(&house), person(1), evd_uuid_nil(), NULL), EVD_OK);
+    evd_test_clock_advance(&house.clock, (int64_t)3 * HOUR_MS);
+    expect_outcome(asked_end(begin_save()), EVD_OK);
+    house_close(&house);
+    evd_arena_done(&arena);
+}
+END_TEST
+
 START_TEST(verify_names_a_future_study_and_does_not_count_it_as_damage) {
     char finding[200], id[EVD_UUID_TEXT_BYTES + 1];
     begin_with_future_study();
@@ -408,4 +433,5 @@ EVD_TEST_MAIN("commands: clock steps", a_Save_waits_until_a_step_is_undone_and_a
               a_reviewer_works_on_although_a_study_that_she_has_claimed_is_in_the_future,
               a_bulk_update_is_refused_and_names_the_future_study,
               a_search_for_duplicates_leaves_a_future_pair_to_the_next_one, next_passes_over_a_future_study,
+              a_future_stage_stops_the_other_stages_and_new_studies_but_no_read,
               verify_names_a_future_study_and_does_not_count_it_as_damage)
