@@ -172,11 +172,13 @@ static void check_scope(const struct evd_call *call, const struct evd_write *wri
     if (is_of_the_fleet(in) != (scope == EVD_WRITES_INSTANCES))
         violated(call, "the fleet's records are written by its own commands, which write no others",
                  type_of(write)->name);
-    /* Two exceptions. The first request for work under new definitions starts to fill the stage's pool. And an upload
-     * near the project's limit adds to its total, which enforces that limit; no Save writes that record. */
+    /* Three exceptions. The first request for work under new definitions starts to fill the stage's pool. An upload
+     * near the project's limit adds to its total, which enforces that limit; no Save writes that record. And the start
+     * of a model's run writes the guard, which enforces the limit on runs. */
     bool fills_pool = scope == EVD_WRITES_CLAIMS && in == EVD_IN_STAGE_POOL;
     bool adds_usage = scope == EVD_WRITES_FILES && in == EVD_IN_FILE_USAGE;
-    if (is_interactive(scope) && !fills_pool && !adds_usage &&
+    bool starts_run = scope == EVD_WRITES_READINGS && in == EVD_IN_DEFINITION_GUARD;
+    if (is_interactive(scope) && !fills_pool && !adds_usage && !starts_run &&
         (!is_uncontended(in) || evd_uuid_equal(write->key.id, call->ids.project)))
         violated(call, "an interactive command writes a record that is_uncontended does not list",
                  type_of(write)->name);

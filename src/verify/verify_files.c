@@ -20,9 +20,9 @@ static void files_read(struct evd_call *call, struct evd_verification *verificat
     for (size_t i = 0; i < page->count; i++) {
         const struct evd_value study = {.kind = EVD_VALUE_UUID, .uuid = files[i]->study};
         const struct evd_scan scan = {
-            .index = EVD_INDEX_files_of_study, .equal = &study, .equal_count = 1, .limit = EVD_LIMIT_STUDY_FILES + 1};
+            .index = EVD_INDEX_files_of_study, .equal = &study, .equal_count = 1, .limit = EVD_LIMIT_PAGE_DEFAULT};
         if (i == 0 || !evd_uuid_equal(files[i - 1]->study, study.uuid))
-            evd_reader_scan(call, &scan, &reads[i].siblings, &reads[i].sibling_count);
+            reads[i].sibling_count = evd_reader_scan_all(call, scan, &reads[i].siblings);
     }
     for (size_t i = 0; i < page->count; i++) {
         EVD_WANT(call, STUDY, files[i]->study, &reads[i].study);

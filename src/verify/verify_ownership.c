@@ -5,14 +5,15 @@
 struct registry {
     const struct evd_project *project;
     const struct evd_ownership *const *entries;
-    const struct evd_stage *stages[EVD_ADOPTED_STAGES];
+    const struct evd_stage **stages; /* parallel to the entries */
     size_t count;
 };
 
 static void ownership_read(struct evd_call *call, struct evd_verify_page *page) {
     struct registry *registry = page->extra = EVD_NEW(evd_call_arena(call), struct registry);
-    evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_ownership, .limit = EVD_ADOPTED_STAGES},
-                    &registry->entries, &registry->count);
+    const struct evd_scan scan = {.index = EVD_INDEX_ownership, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    registry->count = evd_reader_scan_all(call, scan, &registry->entries);
+    registry->stages = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_stage *, registry->count);
     EVD_WANT(call, PROJECT, call->ids.project, &registry->project);
     for (size_t i = 0; i < registry->count; i++)
         EVD_WANT(call, STAGE, registry->entries[i]->base.id, &registry->stages[i]);

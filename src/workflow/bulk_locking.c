@@ -60,9 +60,8 @@ const struct evd_operation *evd_bulk_lock_blocker(struct evd_call *call) {
     struct evd_scan scan = {
         .index = EVD_INDEX_open_operations_of_project, .equal = &project, .equal_count = 1, .limit = EVD_LIMIT_PAGE};
     const struct evd_open_operation *const *open;
-    size_t count;
     evd_reader_fetch(call);
-    evd_reader_scan(call, &scan, &open, &count);
+    const size_t count = evd_reader_scan_all(call, scan, &open);
     const struct evd_operation **others = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_operation *, count);
     for (size_t i = 0; i < count; i++)
         if (!evd_uuid_equal(open[i]->operation, call->ids.operation))

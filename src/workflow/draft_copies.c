@@ -5,15 +5,25 @@
 
 enum { BATCH = 16 }; /* each copy may be as large as a draft */
 
+static struct evd_scan scan_of_kept(struct evd_value equal[static 2], evd_uuid session, size_t limit) {
+    equal[0] = (struct evd_value){.kind = EVD_VALUE_UUID, .uuid = session};
+    equal[1] = (struct evd_value){.kind = EVD_VALUE_TEXT,
+                                  .text = evd_name_text(&evd_names_copy_state, evd_name_of(EVD_COPY_KEPT))};
+    return (struct evd_scan){.index = EVD_INDEX_draft_copies, .equal = equal, .equal_count = 2, .limit = limit};
+}
+
 size_t evd_draft_copies_read(struct evd_call *call, evd_uuid session, const struct evd_draft_copy *const **ret_copies) {
-    const struct evd_value equal[] = {
-        {.kind = EVD_VALUE_UUID, .uuid = session},
-        {.kind = EVD_VALUE_TEXT, .text = evd_name_text(&evd_names_copy_state, evd_name_of(EVD_COPY_KEPT))}};
-    const struct evd_scan scan = {
-        .index = EVD_INDEX_draft_copies, .equal = equal, .equal_count = 2, .limit = EVD_LIMIT_DRAFT_COPIES + 1};
+    struct evd_value equal[2];
+    return evd_reader_scan_all(call, scan_of_kept(equal, session, BATCH), ret_copies);
+}
+
+bool evd_draft_copies_are_full(struct evd_call *call, evd_uuid session) {
+    struct evd_value equal[2];
+    const struct evd_scan scan = scan_of_kept(equal, session, EVD_LIMIT_DRAFT_COPIES);
+    const struct evd_draft_copy *const *copies;
     size_t count;
-    evd_reader_scan(call, &scan, ret_copies, &count);
-    return count;
+    evd_reader_scan(call, &scan, &copies, &count);
+    return count == EVD_LIMIT_DRAFT_COPIES;
 }
 
 static bool has_differing_copy(struct evd_call *call, const struct evd_form_session *session) {

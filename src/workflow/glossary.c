@@ -30,20 +30,17 @@ static struct evd_uuids version_ids(struct evd_call *call, struct evd_uuids form
     const struct evd_form **heads = EVD_NEW_ARRAY(arena, const struct evd_form *, forms.count);
     const struct evd_deleted_definition **deleted =
         EVD_NEW_ARRAY(arena, const struct evd_deleted_definition *, forms.count);
-    int64_t *counts = EVD_NEW_ARRAY(arena, int64_t, forms.count), total = 0;
     for (size_t i = 0; i < forms.count; i++) {
         EVD_WANT(call, FORM, forms.items[i], &heads[i]);
         EVD_WANT(call, DELETED_DEFINITION, forms.items[i], &deleted[i]);
     }
     evd_reader_fetch(call);
+    struct evd_uuids ids = {0};
     for (size_t i = 0; i < forms.count; i++) {
-        counts[i] = heads[i] != NULL ? heads[i]->published_seq : deleted[i] != NULL ? deleted[i]->form_seq : 0;
-        total += counts[i];
+        const int64_t last = heads[i] != NULL ? heads[i]->published_seq : deleted[i] != NULL ? deleted[i]->form_seq : 0;
+        for (int64_t seq = last > most ? last - most + 1 : 1; seq <= last; seq++)
+            *EVD_LIST_APPEND(arena, ids) = evd_form_version_id(call->ids.project, forms.items[i], seq);
     }
-    struct evd_uuids ids = {.items = EVD_NEW_ARRAY(arena, evd_uuid, (size_t)total)};
-    for (size_t i = 0; i < forms.count; i++)
-        for (int64_t seq = counts[i] > most ? counts[i] - most + 1 : 1; seq <= counts[i]; seq++)
-            ids.items[ids.count++] = evd_form_version_id(call->ids.project, forms.items[i], seq);
     return ids;
 }
 

@@ -4,7 +4,7 @@
 #include "evidenced/workflow/screening_history.h"
 
 size_t evd_model_runs_read(struct evd_call *call, const struct evd_model_run *const **ret_runs) {
-    const struct evd_scan scan = {.index = EVD_INDEX_changed_model_runs, .limit = EVD_MOST_MODEL_RUNS + 1};
+    const struct evd_scan scan = {.index = EVD_INDEX_changed_model_runs, .limit = EVD_BATCH_RECORDS};
     return evd_reader_scan_all(call, scan, ret_runs);
 }
 

@@ -80,7 +80,7 @@
 #define EVD_LIMIT_RETRACTION_CHANGES    32     /* earlier statuses that a study remembers */
 #define EVD_LIMIT_YEAR_CHANGES          32     /* earlier years of publication that a study remembers */
 #define EVD_LIMIT_LOOK_CHANGES          100    /* times that one second look is recorded or withdrawn */
-#define EVD_LIMIT_SESSION_HEADS         400    /* sessions on one study's form, withdrawn ones included */
+#define EVD_LIMIT_SESSION_HEADS         400    /* sessions on one study's form, withdrawn ones included; approximate */
 #define EVD_LIMIT_OPEN_QUERIES          100    /* on one study's form */
 #define EVD_LIMIT_INSTANCE_PAIRS        1000   /* in a resolution */
 #define EVD_LIMIT_COMPARED_ANSWERS      30000  /* of all candidates of a task */
@@ -90,7 +90,7 @@
 #define EVD_LIMIT_PAGE_HEADS            4096   /* on any one page of answer heads */
 #define EVD_LIMIT_AUTHOR_HEADS          120000 /* on one study; about so many fit before one of 32 pages is full */
 #define EVD_HEAD_ENTRY_BYTES            72
-#define EVD_LIMIT_DRAFT_COPIES          8               /* kept at once for one session; a Save's own comes on top */
+#define EVD_LIMIT_DRAFT_COPIES          8               /* of one session, besides those of Saves; approximate */
 #define EVD_LIMIT_DRAFT_LEASE_MS        90000           /* how long a tab holds a draft it does not touch */
 #define EVD_LIMIT_STUDY_LABELS          50              /* kept columns of one study */
 #define EVD_LIMIT_RETRACTION_BODY_BYTES (256 * EVD_MIB) /* of a list of retractions */

@@ -8,7 +8,7 @@
 enum { EVD_RANKING_PAGE = 250 };
 
 struct evd_ranked_stages {
-    evd_uuid items[2 * EVD_RANKED_STAGES]; /* concurrent requests can exceed the limit */
+    evd_uuid *items; /* in the call's arena */
     size_t count;
 };
 

@@ -4,8 +4,11 @@
 
 #include "evidenced/workflow/view.h"
 
-/** Read the session's copies in the state Kept, at most EVD_LIMIT_DRAFT_COPIES + 1. Returns their number. */
+/** Read all of the session's copies in the state Kept. Returns their number. */
 size_t evd_draft_copies_read(struct evd_call *call, evd_uuid session, const struct evd_draft_copy *const **ret_copies);
+
+/** Has the session EVD_LIMIT_DRAFT_COPIES kept copies, or more? Reads no more than that. */
+bool evd_draft_copies_are_full(struct evd_call *call, evd_uuid session);
 
 /**
  * For each session: is it completed, and does it have a kept conflict copy whose answers differ from the saved ones?

@@ -10,6 +10,7 @@
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/pacing.h"
 #include "evidenced/runtime/study_index.h"
+#include "evidenced/workflow/memberships.h"
 
 #include <assert.h>
 
@@ -139,8 +140,7 @@ static void delete_read(struct evd_call *call) {
     if (state->project == NULL && call->is_operator) EVD_WANT(call, PROJECT_LOAD, call->ids.project, &state->load);
     if (state->project == NULL || !(call->is_operator || evd_authority_has(state->caller, EVD_CAN_ADMINISTER))) return;
     state->running = other_operation(call);
-    const struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
-    evd_reader_scan(call, &scan, &state->members, &state->member_count);
+    state->member_count = evd_memberships_read(call, call->ids.project, &state->members);
     state->own = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_own_project *, state->member_count);
     state->links = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_pending_link *, state->member_count);
     for (size_t i = 0; i < state->member_count; i++) {

@@ -73,10 +73,10 @@ static struct evd_outcome write_refuse(struct evd_call *call) {
     if (evd_authority_only_observes(call->membership))
         return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("An observer cannot write in a discussion."));
     if (!evd_study_is_there(state->study)) return evd_study_not_found(state->study, arena);
-    if (count_own(call, state->messages) >= EVD_MESSAGES_OF_MEMBER)
-        return evd_size_exceeded(arena, EVD_MESSAGES_OF_MEMBER, "messages of one person on a study");
-    if (state->messages.count >= EVD_MESSAGES_OF_STUDY)
-        return evd_size_exceeded(arena, EVD_MESSAGES_OF_STUDY, "messages on a study");
+    if (count_own(call, state->messages) >= EVD_MOST_MEMBER_MESSAGES)
+        return evd_size_exceeded(arena, EVD_MOST_MEMBER_MESSAGES, "messages of one person on a study");
+    if (state->messages.count >= EVD_MOST_STUDY_MESSAGES)
+        return evd_size_exceeded(arena, EVD_MOST_STUDY_MESSAGES, "messages on a study");
     if (!has_steps(state->rules)) return evd_invalid(call, "/stageId", EVD_ERROR_NO_STAGE_TO_DISCUSS);
     if (!has_right_contact(call)) return evd_invalid(call, "/contactId", EVD_ERROR_UNKNOWN_CONTACT);
     return evd_text_is_blank(request->text) ? evd_invalid(call, "/text", EVD_ERROR_EMPTY) : evd_ok();

@@ -22,7 +22,7 @@ struct autosave {
     const struct evd_session_draft *draft;
     enum evd_autosave_verdict verdict;
     struct evd_draft_keeping keeping;
-    size_t copies;                           /* the session's conflict copies so far */
+    bool has_most_copies;                    /* the session has no room for another conflict copy */
     const struct evd_draft_content *content; /* the draft's content after this write */
 
     /* Read only for the first autosave. */
@@ -119,8 +119,7 @@ static void read_copy(struct evd_call *call, struct autosave *state, enum evd_co
         evd_draft_keeping_want(call, &state->keeping);
     EVD_WANT(call, FORM_SESSION, state->session_id, &state->session);
     evd_reader_fetch(call);
-    const struct evd_draft_copy *const *copies;
-    state->copies = evd_draft_copies_read(call, state->session_id, &copies);
+    state->has_most_copies = evd_draft_copies_are_full(call, state->session_id);
 }
 
 struct evd_outcome evd_draft_session_room(struct evd_call *call) {
@@ -192,7 +191,7 @@ static struct evd_outcome with_copy(struct evd_call *call, const struct autosave
 /* Is there room for this conflict copy? If not, the refusal must say so, because only the tab then has the text. */
 static bool has_room(const struct autosave *state) {
     bool kept = state->keeping.stored != NULL && state->keeping.stored->state.value == EVD_COPY_KEPT;
-    return kept || state->copies < EVD_LIMIT_DRAFT_COPIES;
+    return kept || !state->has_most_copies;
 }
 
 static struct evd_outcome too_many_copies(struct evd_call *call, const struct autosave *state) {

@@ -22,10 +22,10 @@ static void read_owners(struct evd_call *call, struct listing *state, const stru
         const struct evd_value id = {.kind = EVD_VALUE_UUID,
                                      .uuid = i == 0 ? report->base.id : report->aliases.items[i - 1]};
         const struct evd_scan scan = {
-            .index = EVD_INDEX_files_of_study, .equal = &id, .equal_count = 1, .limit = EVD_LIMIT_STUDY_FILES};
+            .index = EVD_INDEX_files_of_study, .equal = &id, .equal_count = 1, .limit = EVD_LIMIT_PAGE_DEFAULT};
         struct owner *owner = &state->owners[state->owner_count++];
         owner->report = report;
-        evd_reader_scan(call, &scan, &owner->files, &owner->count);
+        owner->count = evd_reader_scan_all(call, scan, &owner->files);
         state->count += owner->count;
     }
 }

@@ -3,6 +3,7 @@
 #include "commands/project/members.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/discontinuity.h"
+#include "evidenced/workflow/memberships.h"
 
 enum { PAGE_ROWS = 10 }; /* each row reads its own project */
 #define SHOWN_AFTER_EXPIRY_MS (INT64_C(14) * 24 * 3600 * 1000)
@@ -49,13 +50,10 @@ static struct evd_text name_read(struct evd_call *call, const struct evd_members
 }
 
 static bool may_confirm_read(struct evd_call *call, const struct row *row) {
-    const struct evd_scan scan = {
-        .index = EVD_INDEX_memberships, .project = row->project->base.id, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
     const struct evd_membership *const *members;
-    size_t count;
     if (call->is_operator) return true;
     struct evd_reader_scope scope = evd_reader_scope_begin(call);
-    evd_reader_scan(call, &scan, &members, &count);
+    const size_t count = evd_memberships_read(call, row->project->base.id, &members);
     bool may_confirm = evd_link_request_may_confirm(row->invitation, members, count, call->caller);
     evd_reader_scope_end(call, &scope);
     return may_confirm;

@@ -12,13 +12,14 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/memberships.h"
 #include "evidenced/workflow/study_update.h"
 
 #include <assert.h>
 
 struct switching {
     const struct evd_project *project;
-    const struct evd_membership **members;
+    const struct evd_membership *const *members;
     size_t member_count;
 };
 
@@ -26,8 +27,7 @@ static void switch_read(struct evd_call *call) {
     struct switching *state = EVD_CALL_STATE(call, switching);
     EVD_WANT(call, PROJECT, call->ids.project, &state->project);
     evd_reader_fetch(call);
-    struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
-    evd_reader_scan(call, &scan, &state->members, &state->member_count);
+    state->member_count = evd_memberships_read(call, call->ids.project, &state->members);
 }
 
 static void switch_derive(struct evd_call *call) {

@@ -7,10 +7,11 @@
 #include "commands/support.h"
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/memberships.h"
 
 struct enrolment {
     const struct evd_project *project;
-    const struct evd_membership **members;
+    const struct evd_membership *const *members;
     size_t member_count;
 };
 
@@ -18,8 +19,7 @@ static void enrolment_read(struct evd_call *call) {
     struct enrolment *state = EVD_CALL_STATE(call, enrolment);
     EVD_WANT(call, PROJECT, call->ids.project, &state->project);
     evd_reader_fetch(call);
-    struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
-    evd_reader_scan(call, &scan, &state->members, &state->member_count);
+    state->member_count = evd_memberships_read(call, call->ids.project, &state->members);
 }
 
 static struct evd_outcome enrolment_refuse(struct evd_call *call) {

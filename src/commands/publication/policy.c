@@ -10,14 +10,13 @@
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/runtime/level.h"
+#include "evidenced/workflow/memberships.h"
 
 void evd_policy_read(struct evd_call *call, struct evd_publication *publication,
                      const struct evd_publication_policy *policy) {
     if (policy == NULL || !policy->asks_additions) return;
-    const struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
     const struct evd_membership *const *members;
-    size_t count;
-    evd_reader_scan(call, &scan, &members, &count);
+    const size_t count = evd_memberships_read(call, call->ids.project, &members);
     struct evd_uuids excused = {.items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count)};
     for (size_t i = 0; i < count; i++)
         if (!evd_authority_has(members[i], EVD_CAN_EXTRACT) || members[i]->is_unlinked)

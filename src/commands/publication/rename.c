@@ -5,6 +5,7 @@
 #include "evidenced/domain/people/member.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/memberships.h"
 
 struct rename {
     const struct evd_record *head;
@@ -30,8 +31,7 @@ static void project_read(struct evd_call *call) {
     EVD_WANT(call, PROJECT, call->ids.project, &state->head);
     EVD_WANT(call, KNOWN_PROJECT, call->ids.project, &state->known);
     evd_reader_fetch(call);
-    struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS};
-    evd_reader_scan(call, &scan, &members, &state->member_count);
+    state->member_count = evd_memberships_read(call, call->ids.project, &members);
     state->own = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_own_project *, state->member_count);
     for (size_t i = 0; i < state->member_count; i++)
         EVD_WANT(call, OWN_PROJECT, evd_own_project_id(evd_member_account(members[i]), call->ids.project),

@@ -1,6 +1,5 @@
 /* What the trainer reads and writes. */
 #include "commands/support.h"
-#include "evidenced/base/array.h"
 #include "evidenced/commands/ranking.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/runtime/job.h"
@@ -20,9 +19,10 @@ static void list_read(struct evd_call *call) {
     struct evd_ranked_stages *stages = EVD_CALL_STATE(call, evd_ranked_stages);
     const struct evd_workflow *workflow = evd_workflow_read(call);
     const struct evd_ranking_change *const *changes;
+    stages->items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, workflow->count + 1);
     if (evd_ranking_changes_read(call, evd_uuid_nil(), 1, &changes) > 0)
         stages->items[stages->count++] = changes[0]->stage;
-    for (size_t i = 0; i < workflow->count && stages->count < EVD_COUNT_OF(stages->items); i++)
+    for (size_t i = 0; i < workflow->count; i++)
         if (evd_ranking_is_on(workflow->stages[i].settings))
             stages->items[stages->count++] = workflow->stages[i].settings->stage;
 }

@@ -32,10 +32,9 @@ struct upgrading {
 };
 
 static void list_older_daemons(struct evd_call *call, struct evd_upgrade_view *view) {
-    const struct evd_scan scan = {.index = EVD_INDEX_instances, .limit = EVD_LIMIT_INSTANCES};
+    const struct evd_scan scan = {.index = EVD_INDEX_instances, .limit = EVD_LIMIT_PAGE};
     const struct evd_instance *const *instances;
-    size_t count;
-    evd_reader_scan(call, &scan, &instances, &count);
+    const size_t count = evd_reader_scan_all(call, scan, &instances);
     view->older_daemons.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_daemon_view, count);
     for (size_t i = 0; i < count; i++)
         if (instances[i]->level < EVD_RECORDS_LEVEL)

@@ -43,7 +43,7 @@ struct evd_session_reads {
     const struct evd_stage **stages;     /* the stages that use the form, in the order of its list */
     size_t stage_count;
     const struct evd_form_summary *summary; /* the study's entry for the form, up to date; set with `update` */
-    bool has_too_many_sessions;             /* the scan reached its limit, so `summary` may lack sessions */
+    bool has_too_many_sessions;             /* known only if `summary` was recomputed */
     evd_uuid author, session_id;
     /* For a successor, the form version at which the leaver stopped; else 0. Set with `update`. */
     int64_t after_seq;

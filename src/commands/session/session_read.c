@@ -38,10 +38,9 @@ static void recompute_summary(struct evd_call *call, struct evd_session_reads *r
     evd_uuid study = read->study->base.id, form = read->form->base.id;
     struct evd_value equal[] = {{.kind = EVD_VALUE_UUID, .uuid = study}, {.kind = EVD_VALUE_UUID, .uuid = form}};
     struct evd_scan scan = {
-        .index = EVD_INDEX_sessions_of_study, .equal = equal, .equal_count = 2, .limit = EVD_LIMIT_SESSION_HEADS};
+        .index = EVD_INDEX_sessions_of_study, .equal = equal, .equal_count = 2, .limit = EVD_LIMIT_PAGE_DEFAULT};
     const struct evd_form_session *const *sessions;
-    size_t count;
-    evd_reader_scan(call, &scan, &sessions, &count);
+    size_t count = evd_reader_scan_all(call, scan, &sessions);
     sessions = evd_sessions_resolve(call, read->study, form, sessions, &count);
     read->has_too_many_sessions = count >= EVD_LIMIT_SESSION_HEADS;
     read->summary = evd_summary_of_form(read->form, sessions, count, evd_call_arena(call));

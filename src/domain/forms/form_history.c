@@ -36,8 +36,10 @@ int64_t evd_form_history_seq(struct evd_form_history history, evd_stamp stamp) {
 static const struct evd_version_policy *policies_at(struct evd_form_history history, evd_stamp stamp, int64_t seq,
                                                     struct evd_arena *arena) {
     struct evd_version_policy *by_seq = EVD_NEW_ARRAY(arena, struct evd_version_policy, (size_t)seq + 1);
-    for (size_t i = 0; i < history.count && history.events[i]->order <= stamp; i++)
-        by_seq[history.events[i]->policy->seq] = *history.events[i]->policy;
+    for (size_t i = 0; i < history.count && history.events[i]->order <= stamp; i++) {
+        const struct evd_version_policy *policy = history.events[i]->policy;
+        if (policy->seq >= 0) by_seq[policy->seq] = *policy; /* the decoder does not check a number's range */
+    }
     return by_seq;
 }
 

@@ -8,7 +8,10 @@
 
 #include "evidenced/domain/stages/stage_rules.h"
 
-enum { EVD_MOST_SENTENCES = 500, EVD_MOST_MODEL_RUNS = 100 /* of a project */ };
+enum {
+    EVD_MOST_SENTENCES = 500, /* of an abstract */
+    EVD_MOST_MODEL_RUNS = 100 /* of a project */
+};
 
 evd_uuid evd_reading_id(evd_uuid run, evd_uuid study);
 

@@ -11,7 +11,10 @@
 #include "evidenced/records/dictionary.h"
 
 /* On one study. The total is far above one member's share, so that reaching a limit reveals no hidden message. */
-enum { EVD_MESSAGES_OF_MEMBER = 100, EVD_MESSAGES_OF_STUDY = 2000 };
+enum {
+    EVD_MOST_MEMBER_MESSAGES = 100, /* on one study; approximate */
+    EVD_MOST_STUDY_MESSAGES = 2000  /* approximate */
+};
 
 struct evd_study_messages {
     const struct evd_study_message **items;

@@ -10,6 +10,7 @@
 #include "evidenced/workflow/dismissals.h"
 #include "evidenced/workflow/doubtful_merges.h"
 #include "evidenced/workflow/duplicate_search.h"
+#include "evidenced/workflow/memberships.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/study_update.h"
 #include "synthesis/reports/analyses/analyses.h"
@@ -26,8 +27,7 @@ enum { BATCH_COPIES = 16 /* each may be as large as a draft */, EXPECTED_COPIES 
 /* The project. */
 
 static void read_members(struct evd_call *call, struct evd_report_checks *reading) {
-    const struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
-    evd_reader_scan(call, &scan, &reading->members, &reading->member_count);
+    reading->member_count = evd_memberships_read(call, call->ids.project, &reading->members);
     const struct evd_person **people =
         EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_person *, reading->member_count);
     for (size_t i = 0; i < reading->member_count; i++)

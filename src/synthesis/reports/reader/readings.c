@@ -45,7 +45,7 @@ struct evd_reported_runs evd_reported_runs_read(struct evd_call *call, const str
     const struct evd_model_run *const *stored;
     const size_t count = evd_model_runs_read(call, &stored);
     struct evd_reported_runs runs = {.items = EVD_NEW_ARRAY(arena, struct evd_reported_run, count)};
-    const struct evd_model_run *reported[EVD_MOST_MODEL_RUNS + 1];
+    const struct evd_model_run **reported = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_model_run *, count);
     for (size_t i = 0; i < count; i++) {
         if (stored[i]->base.stamp > stamp) continue;
         reported[runs.count] = stored[i];

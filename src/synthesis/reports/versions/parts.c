@@ -3,6 +3,7 @@
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/records/list.h"
 #include "evidenced/workflow/batch.h"
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 
@@ -138,14 +139,12 @@ static struct evd_version_rating rating_of(const struct evd_grade_table_view *ta
 
 void evd_version_ratings_add(const struct evd_grade_summary *findings, struct evd_arena *arena,
                              struct evd_version_summary *summary) {
-    summary->ratings.items =
-        EVD_NEW_ARRAY(arena, struct evd_version_rating, findings->tables.count * EVD_MOST_GRADE_ROWS);
+    summary->ratings.count = 0;
     for (size_t i = 0; i < findings->tables.count; i++) {
         const struct evd_grade_table_view *table = &findings->tables.items[i];
-        assert(table->rows.count <= EVD_MOST_GRADE_ROWS);
         for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count;
              row++)
-            summary->ratings.items[summary->ratings.count++] = rating_of(table, row);
+            *EVD_LIST_APPEND(arena, summary->ratings) = rating_of(table, row);
     }
 }
 
