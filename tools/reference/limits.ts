@@ -69,6 +69,7 @@ export function limitsPage(): string {
     .slice(1);
   return page('Limits', `${code(MAIN_HEADER)} and the other headers`, [
     'The OpenAPI description has the bounds of single members. An operator sets [others](../operating/options.md).',
+    'Simultaneous requests can each pass an *approximate* limit, and so exceed it by their number.',
     ...groups.flatMap((group) => [`## ${/^\/\* ([^.:]*)/.exec(group)![1]!}`, tableOf(limitsIn(group), all)]),
     '## Limits of single features',
     tableOf(others, all),
