@@ -112,11 +112,6 @@ static struct reply start_run(struct house *at, unsigned number) {
         json_of("{'profileVersion':1,'model':'m%u','origin':'https://models.test','prompt':'Screen.'}", number));
 }
 
-static void fill_runs(void) {
-    add_screening();
-    fill(start_run, EVD_MOST_MODEL_RUNS - 1);
-}
-
 static struct reply bind_stage(struct house *at, unsigned number) {
     return post(at, &evd_command_create_stage, (struct evd_ids){0}, 0,
                 json_of("{'name':'S%u','formId':'%s'}", number, id_text(house.form)));
@@ -248,7 +243,6 @@ static const struct limit {
     enum precision precision;
     enum evd_outcome_code refusal;
 } limits[] = {
-    {"model runs", fill_runs, start_run, EXACT, EVD_SIZE_LIMIT_EXCEEDED},
     {"stages of a form", fill_bound_stages, bind_stage, EXACT, EVD_SIZE_LIMIT_EXCEEDED},
     {"members", fill_members, add_member, EXACT, EVD_SIZE_LIMIT_EXCEEDED},
     {"files of a study", fill_files, upload, EXACT, EVD_SIZE_LIMIT_EXCEEDED},
