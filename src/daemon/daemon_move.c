@@ -4,7 +4,9 @@
  *
  * Each batch commits together with the cursor in the target's origin record, so any interruption can be resumed. A
  * digest of the source ties that cursor to it. At most one copy can be served at any time: the source is marked as
- * moved before the target stops being marked as incomplete.
+ * moved before the target stops being marked as incomplete. That mark is the move's first write, even before the
+ * collections are created. Otherwise a daemon would take the database of a failed move for a new one, and serve it
+ * empty.
  */
 #include "daemon_integrity.h"
 
@@ -13,6 +15,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/store/embedded.h"
 #include "evidenced/store/level.h"
+#include "evidenced/store/mongo.h"
 #include "evidenced/store/transfer.h"
 
 #include <errno.h>
@@ -40,7 +43,7 @@ struct move {
     struct evd_write writes[EVD_RECORD_BATCH + 1];
 };
 
-/* One transaction on the target. A step that fails for good sets move->error. */
+/* One read of the target's origin, and what follows from it. A step that fails for good sets move->error. */
 typedef enum evd_store_status move_step(struct move *move);
 
 #define FAIL(move, ...) ((void)evd_daemon_fail((move)->error, __VA_ARGS__), EVD_STORE_CORRUPT)
@@ -104,22 +107,31 @@ static struct evd_key singleton_key(evd_collection in) {
 
 static enum evd_store_status read_origin(struct move *move) {
     const struct evd_key keys[] = {singleton_key(EVD_IN_STORE_ORIGIN), singleton_key(EVD_IN_SERVICE)};
-    const struct evd_text digest = {(const char *)move->digest.bytes, sizeof move->digest.bytes};
     struct evd_image found[2];
     enum evd_store_status status = evd_txn_get(move->txn, keys, 2, found).status;
     if (status != EVD_STORE_OK) return status;
     move->stored_origin = found[0];
     move->stored_service = found[1]; /* every daemon leaves one */
     move->origin = (struct evd_store_origin){0};
-    bool is_unused = found[0].size_bytes == 0 && found[1].size_bytes == 0;
-    if (is_unused && move->was_moved)
-        return FAIL(move, "This store was already moved to another database, and lacks all work done there. To move it "
-                          "again anyway, delete " EVD_MOVED_MARKER " in the data directory.");
-    if (is_unused)
-        move->origin = (struct evd_store_origin){.base.id = keys[0].id, .source_digest = digest, .is_moving = true};
     if (found[0].size_bytes > 0 && evd_bson_decode(&evd_type_store_origin, found[0].bson, found[0].size_bytes,
                                                    &move->arena, &move->origin) != EVD_DECODED)
         return EVD_STORE_CORRUPT;
+    return EVD_STORE_OK;
+}
+
+static enum evd_store_status refuse_second_move(struct move *move) {
+    if (!move->was_moved) return EVD_STORE_OK;
+    return FAIL(move, "This store was already moved to another database, and lacks all work done there. To move it "
+                      "again anyway, delete " EVD_MOVED_MARKER " in the data directory.");
+}
+
+/* A target that is marked but holds no record yet accepts any source. */
+static enum evd_store_status check_source(struct move *move) {
+    const struct evd_text digest = {(const char *)move->digest.bytes, sizeof move->digest.bytes};
+    if (move->origin.is_moving && move->origin.copied == 0) {
+        move->origin.source_digest = digest;
+        return refuse_second_move(move);
+    }
     if (evd_text_equal(move->origin.source_digest, digest)) return EVD_STORE_OK;
     if (!move->origin.is_moving) return FAIL(move, "This MongoDB database is already in use. Name a new one.");
     return FAIL(move, "This MongoDB database holds part of another store, or the embedded store has changed since the "
@@ -139,6 +151,18 @@ static struct evd_write put(struct move *move, const struct evd_type *type, stru
 static enum evd_store_status commit(struct move *move, size_t count) {
     move->writes[count] = put(move, &evd_type_store_origin, &move->origin.base, move->stored_origin);
     return evd_txn_commit(move->txn, move->writes, count + 1).status;
+}
+
+/* Outside a transaction, which could not create the origin's collection. */
+static enum evd_store_status mark_target(struct move *move) {
+    if (move->stored_origin.size_bytes > 0 || move->stored_service.size_bytes > 0) return EVD_STORE_OK;
+    const enum evd_store_status status = refuse_second_move(move);
+    if (status != EVD_STORE_OK) return status;
+    move->origin = (struct evd_store_origin){.base.id = evd_service_id(), .is_moving = true};
+    const struct evd_write write = put(move, &evd_type_store_origin, &move->origin.base, move->stored_origin);
+    evd_txn_close(move->txn);
+    move->txn = NULL;
+    return evd_store_swap(move->target, &write, evd_clock_monotonic_ms(evd_clock_system()) + STEP_MS).status;
 }
 
 static enum evd_store_status copy_batch(struct move *move) {
@@ -201,12 +225,14 @@ static bool run_step(struct move *move, move_step *step) {
         move->txn = NULL;
         status = evd_txn_open(move->target, EVD_READ_SNAPSHOT, deadline_ms, &move->arena, &move->txn).status;
         if (status == EVD_STORE_OK) status = read_origin(move);
+        if (status == EVD_STORE_OK && step != mark_target) status = check_source(move);
         if (status == EVD_STORE_OK) status = step(move);
         evd_txn_close(move->txn);
         if (status != EVD_STORE_CONFLICT && status != EVD_STORE_UNKNOWN && status != EVD_STORE_UNAVAILABLE) break;
         /* A probe also aborts the transaction that a killed move left open. */
         bool is_up = evd_store_probe(move->target, deadline_ms).status == EVD_STORE_OK;
         if (attempt == 0) (void)fprintf(move->out, "MongoDB is %s. Retrying.\n", is_up ? "busy" : "unavailable");
+        (void)fflush(move->out);
         (void)nanosleep(&(struct timespec){.tv_sec = RETRY_SECONDS}, NULL);
     }
     if (status == EVD_STORE_OK || move->error[0] != '\0') return status == EVD_STORE_OK;
@@ -249,6 +275,20 @@ static bool open_source(struct move *move, const char *path, int data) {
     return move->source != NULL;
 }
 
+/* Marks the target as incomplete, and only then creates its collections and indexes. */
+static bool connect_target(struct move *move, const struct evd_config *config, const struct evd_config_input *input) {
+    struct evd_mongo_options options;
+    char error[EVD_MONGO_ERROR_BYTES];
+    if (!evd_daemon_mongodb(config, input, &move->arena, &options, move->error)) return false;
+    options.is_set_up = true;
+    move->target = evd_mongo_open(&options, error);
+    if (move->target == NULL) return evd_daemon_fail(move->error, "%s", error);
+    if (!run_step(move, mark_target)) return false;
+    evd_store_close(move->target);
+    move->target = evd_daemon_connect(config, input, evd_clock_system(), NULL, move->error);
+    return move->target != NULL;
+}
+
 int evd_daemon_move_store(const struct evd_config *config, const struct evd_config_input *input, FILE *to,
                           char ret_error[EVD_DAEMON_ERROR_BYTES]) {
     const char *path = evd_config_text(config, EVD_CONFIG_DATA).bytes;
@@ -258,9 +298,7 @@ int evd_daemon_move_store(const struct evd_config *config, const struct evd_conf
     if (data < 0) return 1;
     struct move move = {.out = to, .error = ret_error, .was_moved = faccessat(data, EVD_MOVED_MARKER, F_OK, 0) == 0};
     evd_arena_init(&move.arena, EVD_LIMIT_CALL_ARENA_BYTES);
-    if (open_source(&move, path, data))
-        move.target = evd_daemon_connect(config, input, evd_clock_system(), NULL, ret_error);
-    bool moved = move.target != NULL && run_move(&move, data);
+    bool moved = open_source(&move, path, data) && connect_target(&move, config, input) && run_move(&move, data);
     evd_store_close(move.target);
     evd_store_close(move.source);
     evd_arena_done(&move.arena);
