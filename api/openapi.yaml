@@ -2074,8 +2074,7 @@ paths:
         - Projects
       summary: Turn on strict blinding
       description: |-
-        Once this response is sent, administrators, and reconcilers who also review, no longer see colleagues' work on a step that
-        they could still do. It cannot be turned off.
+        Only a project of an earlier release needs this, and only until the server's upgrade is activated. Every other is strict already.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -13067,7 +13066,7 @@ paths:
       summary: Read a study's discussion
       description: |-
         A message is read by its author, by those who have handed in their work in its stage, and by those who may see colleagues' work
-        there. It is hidden from a reviewer who could still do that step, even without strict blinding, unless she has asked to see the work.
+        there. It is hidden from a reviewer who could still do that step, unless she has asked to see the work.
         A reader's later vote or answers in that stage are `informed`.
 
         Includes the messages of studies that were merged into this one. Queries and change requests are shown to the same people as by
@@ -19248,7 +19247,7 @@ paths:
         Stores the vote, recomputes the outcome and ends the caller's claim. A first vote needs a claim or a free slot.
 
         In a stage that also has a form, an Include claims that form. An Exclude releases the claim, unless a recent draft keeps it.
-        Without strict blinding, an Include on a `notRetrieved` study marks it `retrieved`.
+        A `notRetrieved` study takes no vote until it is marked `retrieved`.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -19704,8 +19703,7 @@ paths:
       summary: Read a study's screening
       description: |-
         A reviewer sees their own vote and the number of votes. Administrators and reconcilers also see all votes and the
-        outcome; those who are reviewers too, only once the outcome is no longer Pending. With strict blinding, whoever could
-        still vote must first vote or ask to see the work.
+        outcome. While that is Pending, whoever could still vote must first vote or ask to see the work.
 
         Any role in the project may do this.
       parameters:
@@ -29775,7 +29773,7 @@ paths:
 
         Pass the response's `cursor` to the next request, on any daemon and at any later time. An empty `cursor` is the same as none.
 
-        Needs the role `admin`, or `observer` as the caller's only role. With strict blinding, an administrator must have asked to see
+        Needs the role `admin`, or `observer` as the caller's only role. An administrator must have asked to see
         the whole project.
 
         A study is listed when its `version` changes, as by a claim, vote, Save, link or file. While a daemon is unreachable or
@@ -43667,8 +43665,7 @@ components:
           description: The stages to begin with.
         blinding:
           $ref: "#/components/schemas/BlindingRuleOrNull"
-          description: "`strict` hides colleagues' open work from every role that could still do it. Without it, blinding follows
-            roles."
+          description: "Not needed: every project is `strict`."
         kind:
           $ref: "#/components/schemas/QuestionTypeOrNull"
           description: The kind of question, which is stored in the protocol's first statements.
@@ -44407,7 +44404,7 @@ components:
           type:
             - boolean
             - "null"
-          description: Every study, profile and form. A dump of a strict project needs this.
+          description: Every study, profile and form. A dump needs this.
       additionalProperties: false
     DisclosureView:
       type: object
@@ -56976,7 +56973,7 @@ components:
           description: The caller's id in this project, if it is not the account's.
         blinding:
           $ref: "#/components/schemas/BlindingRule"
-          description: "`strict`, or absent while blinding follows roles."
+          description: "`strict`. Absent only for a project of an earlier release, until the server's upgrade is activated."
         origin:
           $ref: "#/components/schemas/ProjectOrigin"
           description: Only of a project that was imported from a file.
@@ -61278,7 +61275,7 @@ components:
         screened:
           type: integer
           format: int64
-          description: All votes that count. Only with strict blinding.
+          description: All votes that count.
         hiddenVotes:
           type: integer
           format: int64

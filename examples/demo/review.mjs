@@ -92,6 +92,8 @@ export class Review {
     this.admin = new Client(() => this.daemon.port, token);
     const { id } = await this.#setUp('CreateProject', '/v1/projects', { name });
     this.path = `/v1/projects/${id}`;
+    // The administrator does not review, so she asks once to see the reviewers' work.
+    await this.#setUp('RequestDisclosure', `${this.path}/disclosures`, { wholeProject: true });
   }
 
   async join(investigatorId, roles) {

@@ -133,8 +133,6 @@ export const FINDINGS: Command[] = [
 ];
 
 export const commands = (papers: Map<Reference, Paper>): Command[] => [
-  // Otherwise the methods could not say that Ada, an administrator, worked independently.
-  post('blinding', { blinding: 'strict' }),
   ...PROTOCOL,
   post('protocol/methods', { methods: { version: 0, model: 'reml', regressionTest: true } }),
   ...ANALYSES,

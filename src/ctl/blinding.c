@@ -21,8 +21,8 @@ static enum evd_ctl_exit turn_on(struct evd_ctl *ctl) {
 
 const struct evd_ctl_verb evd_ctl_verb_blinding_strict = {
     EVD_CTL_PROJECT_VERB("blinding strict", "", TEXT, 0, EVD_CTL_CHANGING, 0),
-    .summary = "Hide colleagues' open work from everybody who could still do it.",
-    .details = "That includes administrators. It cannot be turned off.",
+    .summary = "Make an old project strict before the server's upgrade is activated.",
+    .details = "New projects are strict, and the activation makes all others so.",
     .run = turn_on,
 };
 

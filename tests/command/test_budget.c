@@ -590,7 +590,7 @@ static void pin_leases(struct typist *typist) {
     struct reply taken = pin(&evd_command_take_over_draft, typist->ids, person(1), body, noted);
     reply_done(&taken);
     pin_view(&evd_command_get_draft_lease, ids, house.admin,
-             "get membership 1\nget formSession 1\nget sessionDraft 1\n");
+             "get membership 1\nget formSession 1\nget sessionDraft 1\nget study 1\n");
     pin_view(
         &evd_command_release_draft, ids, house.admin,
         "get membership 1\nget commandLedger 1\nget formSession 1\nget sessionDraft 1\nget form 1\nget study 1\n"
@@ -686,7 +686,8 @@ static void pin_versions(void) {
 static void pin_exports(void) {
     size_t count;
     const struct evd_command *const *table = evd_command_table(&count);
-    evd_test_clock_advance(&house.clock, 600000); /* an old cut needs no watermark */
+    house_ask_to_see_all(&house, house.project, house.admin); /* for the change feed */
+    evd_test_clock_advance(&house.clock, 600000);             /* an old cut needs no watermark */
     for (size_t i = 0; i < count; i++)
         if (strstr(table[i]->path, "/exports/study-list.") != NULL)
             pin_view(table[i], session_ids(&house), house.admin,

@@ -273,7 +273,9 @@ static void add_pending_vote(void) {
 static void set_admin_blinded(bool is_blinded) {
     struct evd_membership *admin =
         BEHIND_READ(&house, membership, evd_membership_id(house.project, house.admin), &arena);
-    admin->is_strict = is_blinded;
+    static struct evd_disclosed_work everything;
+    admin->disclosed.items = &everything;
+    admin->disclosed.count = !is_blinded;
     BEHIND_REPLACE(&house, membership, admin);
 }
 

@@ -120,16 +120,14 @@ START_TEST(an_exposure_is_recorded_once_for_each_version_and_revision) {
 }
 END_TEST
 
-START_TEST(the_class_is_independent_only_while_every_version_said_that_nothing_was_shown) {
+START_TEST(the_class_is_independent_whether_or_not_a_client_says_that_it_showed_nothing) {
     begin();
     char *base = next_version(10, NULL, "[]");
     classes_are("i");
     base = next_version(11, base, "[]");
     classes_are("ii");
     base = next_version(12, base, NULL);
-    classes_are("ii?");
-    base = next_version(13, base, "[]"); /* what it saw before nobody said */
-    classes_are("ii??");
+    classes_are("iii");
     free(base);
     end();
 }
@@ -183,7 +181,7 @@ START_TEST(ones_own_revisions_are_no_exposures) {
     ck_assert_int_eq(number_of(&late, "recorded"), 0);
     char *second = next_version(12, strdup(text_of(&own, "versionId")), shown);
     ck_assert_uint_eq(recorded(1), 0);
-    classes_are("??"); /* the first said nothing */
+    classes_are("ii");
     free(second);
     reply_done(&late);
     free(shown);
@@ -346,7 +344,7 @@ END_TEST
 
 EVD_TEST_MAIN("commands: exposures", a_revision_is_found_however_long_ago_it_was_replaced,
               an_exposure_is_recorded_once_for_each_version_and_revision,
-              the_class_is_independent_only_while_every_version_said_that_nothing_was_shown,
+              the_class_is_independent_whether_or_not_a_client_says_that_it_showed_nothing,
               once_informed_every_later_version_is,
               an_exposure_told_late_downgrades_the_version_it_was_before_and_all_later_ones,
               ones_own_revisions_are_no_exposures, every_command_that_makes_a_version_takes_exposures,

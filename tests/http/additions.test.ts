@@ -25,8 +25,7 @@ const ASK = { completed: 'keepCounted', askAdditions: true };
 
 /** One study that Ada and Ben extracted alike, with final answers and a plot. */
 async function finished({ strict = false } = {}) {
-  const review = await Review.create(daemon);
-  if (strict) await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
+  const review = await (strict ? Review.blinded(daemon) : Review.create(daemon));
   const [ada, ben] = [await review.member('reviewer'), await review.member('reviewer', 'reconciler')];
   await review.addForm({ target: 2 }, QUESTIONS);
   await review.addStudies([{ title: 'A trial' }]);

@@ -348,8 +348,7 @@ test('final answers stay counted when a reviewer leaves after a partial load', a
 
 /** Ada and Ben extracted one study, and may have made its answers final. Then the form gained two questions. */
 async function askedPair({ isFinal = true } = {}) {
-  const review = await Review.create(daemon);
-  await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
+  const review = await Review.blinded(daemon);
   const [ada, ben] = [await review.member('reviewer', 'reconciler'), await review.member('reviewer')];
   await review.addForm({ target: 2 }, CHARTED);
   await review.addStudies([{ title: 'A trial' }]);

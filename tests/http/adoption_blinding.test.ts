@@ -14,9 +14,8 @@ after(() => daemon.done());
 
 /** Ben has entered 40 participants. The lead is a reviewer too. */
 async function setUp() {
-  const review = await Review.ready(daemon);
+  const review = await Review.readyBlinded(daemon);
   const { admin, path } = review;
-  await body(admin.post(`${path}/blinding`, { blinding: 'strict' }));
   await body(admin.post(`${path}/members`, { investigatorId: admin.id, roles: ['admin', 'reviewer'] }));
   const ben = await review.member('reviewer');
   const complete = (person: Caller, answers = {}, more = {}) =>

@@ -178,13 +178,12 @@ test('the work that leads to results is listed', async () => {
 });
 
 test('an administrator may read it only if she sees all work, and a reconciler may not', async () => {
-  const review = await Review.ready(daemon);
+  const review = await Review.readyBlinded(daemon);
   const { admin, path } = review;
-  const follower = await following(review);
+  const follower = new Follower(review);
   const reconciler = await review.member('reconciler', 'reviewer');
   assert.equal((await reconciler.refused('Refused', 'GET', follower.path()))['reason'], 'permission');
 
-  await body(admin.post(`${path}/blinding`, { blinding: 'strict' }));
   assert.equal((await follower.ask()).json.reason, 'blinded');
   await body(admin.post(`${path}/disclosures`, { stage: review.stage }));
   assert.equal((await follower.ask()).json.reason, 'blinded');
@@ -192,9 +191,8 @@ test('an administrator may read it only if she sees all work, and a reconciler m
   assert.ok((await namesOf(follower)).includes(`member ${reconciler.id}`));
 });
 
-test('a member whose only role is observer may read it, also with strict blinding', async () => {
-  const review = await Review.ready(daemon);
-  await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
+test('a member whose only role is observer may read it, without asking', async () => {
+  const review = await Review.readyBlinded(daemon);
   const follower = new Follower(Review.of(daemon, await review.member('observer'), review.project));
   assert.ok((await namesOf(follower)).includes(`study ${review.studies[0]}`));
 
@@ -214,6 +212,7 @@ test('an empty cursor is the beginning', async () => {
 test('a read-only personal token reads the feed of its own project', async (context) => {
   const { ada, project } = await startTeam(context);
   const other = await body(ada.ask('POST', '/v1/projects', { name: 'Stroke' }));
+  await body(ada.ask('POST', `${project}/disclosures`, { wholeProject: true }));
   const request = { name: 'Sync', readOnly: true, expiresInDays: 1, projectId: project.split('/').at(-1) };
   const headers = { Authorization: `Bearer ${(await body(ada.ask('POST', '/v1/me/tokens', request))).token}` };
   assert.equal((await body(ada.ask('GET', `${project}/change-feed`, undefined, headers))).items.length, 2);

@@ -12,6 +12,7 @@ import { manuscriptOf, textOf } from './support/manuscript.js';
 import { republish, settled } from './support/publishing.js';
 import { cells, complete, exported, type Tree } from './support/results.js';
 import { importFile, revManFile } from './support/revman.js';
+import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
 
 let daemon: Daemon;
@@ -287,8 +288,7 @@ test('a question was not sought while it had another kind', async () => {
 test('a count is the same whatever a colleague answered, until the answers are final', async () => {
   const seen = [];
   for (const design of ['trial', 'survey']) {
-    const made = await Charted.of(daemon, STUDIES.slice(2));
-    await made.post('blinding', { blinding: 'strict' });
+    const made = await Charted.in(await Review.blinded(daemon), STUDIES.slice(2));
     const id = await made.store(by('design', undefined, 'bars'));
     await complete(made.review, made.reviewer, await made.record(), { design });
     const { counts, figurePages } = await made.result(id);

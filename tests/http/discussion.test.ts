@@ -20,9 +20,8 @@ before(async () => {
 after(() => daemon.done());
 
 async function team() {
-  const review = await Review.ready(daemon, 2);
+  const review = await Review.readyBlinded(daemon, 2);
   const { admin, path } = review;
-  await body(admin.post(`${path}/blinding`, { blinding: 'strict' }));
   const screening = await Screening.add(review, { agreement: { mode: 'dual' } });
   await settled(review);
   const [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];

@@ -130,8 +130,10 @@ test('the lists and the methods agree with the flow, and earlier ones outlast ev
 
   // Nothing shows which way the one vote on the last full text went.
   const blinded = await review.member('reviewer', 'reconciler');
+  const seen = () => Promise.all(files.map((name) => file(review, name, '', blinded)));
+  const beforeCorrection = await seen();
   await body(texts.decide(ada, id(5), 'include', { baseDecision: (await texts.read(ada, id(5))).own!.id }));
-  assert.deepEqual(await Promise.all(files.map((name) => file(review, name, '', blinded))), bytes);
+  assert.deepEqual(await seen(), beforeCorrection);
 
   await body(abstracts.decide(ada, id(2), 'exclude', { baseDecision: (await abstracts.read(ada, id(2))).own!.id }));
   await posted(admin, `${path}/studies/${id(4)}/restore`, {});

@@ -425,7 +425,6 @@ test('the facts of the review come on request, and without the decisions for tho
     imports: 1,
     stages: [{ ...size, screening: { untouched: 1, pending: 0, conflict: 0, included: 0, excluded: 1 } }],
   });
-  await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
   await body(screening.decide(ben, open, 'include'));
   assert.deepEqual(await factsFor(ada), { question: 'Does it help?', stages: [size] });
   assert.equal((await read(review, ada)).review, undefined);

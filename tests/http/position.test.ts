@@ -112,7 +112,7 @@ test('a dormant conflict is unlisted, and a dormant draft does not block removal
   await verified(review);
 });
 
-test('a study that was not retrieved is not handed out, and an Include marks it retrieved', async () => {
+test('a study that was not retrieved is not handed out, and takes no vote until it is marked retrieved', async () => {
   const chain = await Chain.ready(daemon, 1),
     { review, fullText, ada, ben } = chain,
     study = review.studies[0]!;
@@ -125,9 +125,10 @@ test('a study that was not retrieved is not handed out, and an Include marks it 
     [(await chain.progress(fullText.path)).studies, (await chain.readiness(fullText.path)).belowTarget],
     [0, 0],
   );
-  assert.match((await fullText.decide(ada, study, 'exclude')).problem.detail!, /not retrieved/);
+  for (const verdict of ['exclude', 'include'])
+    assert.match((await fullText.decide(ada, study, verdict)).problem.detail!, /not retrieved/);
+  await body(ada.post(`${path}/retrieval`, { status: 'retrieved', baseStatus: 'notRetrieved' }));
   await body(fullText.decide(ada, study, 'include'));
-  assert.equal((await body(ada.get(path))).retrieval, 'retrieved');
   assert.equal((await chain.next(ben)).study, study);
   await body(ben.post(`${path}/retrieval`, { status: 'notRetrieved', baseStatus: 'retrieved' }));
   assert.equal((await chain.next(ben)).reason, 'poolEmpty');

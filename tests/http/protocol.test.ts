@@ -222,8 +222,7 @@ test('an amendment names a subgroup that was added', async () => {
 });
 
 test('under strict blinding, an amendment does not reveal that a colleague included a study', async () => {
-  const review = await Review.create(daemon);
-  await body(post(review, 'blinding', { blinding: 'strict' }));
+  const review = await Review.blinded(daemon);
   await review.addForm({ target: 1 });
   const screening = await Screening.add(review, DUAL, { formId: review.form });
   await review.addStudies([{ title: 'A' }]);

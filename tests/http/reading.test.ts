@@ -156,7 +156,7 @@ test('a list without a limit has a hundred on its page', async () => {
 });
 
 test('every read answers 304 to its own ETag, 200 after a change, and HEAD like GET', async () => {
-  const anna = await review.member('admin', 'reviewer');
+  const anna = await review.askToSeeAll(await review.member('admin', 'reviewer'));
   const { tab, ids } = await review.worked(anna);
   const another = async () => {
     const other = await Review.ready(daemon, 1, { target: 1 });

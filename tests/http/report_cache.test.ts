@@ -82,7 +82,6 @@ test('every cached report equals an uncached one after each change', async () =>
     const left = Object.entries(made.changes);
     while (left.length > 0) {
       const [name, change] = left.splice(random(left.length), 1)[0]!;
-      if (round === ROUNDS - 1 && left.length === 10) await made.blind();
       await made.restock();
       await change(() => compareAll(`a part of ${name}`));
       await compareAll(name);

@@ -21,9 +21,8 @@ const SECRET = 'Ruritania';
 const FILES = ['answers.csv', 'answers.xlsx', 'answers.ndjson', 'review.zip'];
 
 async function team() {
-  const review = await Review.ready(daemon, 2);
+  const review = await Review.readyBlinded(daemon, 2);
   const { admin: lead, path } = review;
-  await body(lead.post(`${path}/blinding`, { blinding: 'strict' }));
   await body(lead.post(`${path}/members`, { investigatorId: lead.id, roles: ['admin', 'reviewer'] }));
   const complete = (person: Caller, answers: Record<string, Schemas['AnswerValue']>, more = {}) =>
     body(person.post(`${review.session()}/complete`, review.body(answers, more)));

@@ -233,8 +233,6 @@ test("a blinded reader does not get a hidden version's digest from the lead's ca
   const daemon = await start(context);
   const published = await Published.of(daemon, [30, 38]);
   const { review, post } = published;
-  await post('blinding', { blinding: 'strict' });
-  await post('disclosures', { wholeProject: true });
   const { abstracts, fullTexts, reviewer } = published;
   const panel = await Screening.add(
     review,

@@ -78,6 +78,7 @@ test('votes are blinded, and a correction reopens an adjudicated conflict', asyn
     title: 'Study 0',
     voteCount: 1,
     updating: false,
+    hidden: true,
     own: null,
   });
   await lead.refused('Refused', 'GET', history);
@@ -267,14 +268,15 @@ test('a Save that gets no slot is kept as a copy, and the first autosave still w
   await new Tab(review, ben).put({ participants: 8 });
 });
 
-test('an administrator who completes after a colleague is not recorded as independent', async () => {
+test('an administrator who completes after a colleague is independent, unless she has asked to see the work', async () => {
   const { review, ada } = await team(1, 3);
+  const asked = await review.askToSeeAll(await review.member('admin', 'reviewer'));
   const classes = [];
-  for (const person of [await review.member('admin', 'reviewer'), ada, await review.member('admin', 'reviewer')]) {
+  for (const person of [ada, await review.member('admin', 'reviewer'), asked]) {
     await body(person.post(`${review.session()}/complete`, review.body({ randomised: false }, { exposures: [] })));
     classes.push((await body(person.get(review.session()))).exposureClass);
   }
-  assert.deepEqual(classes, ['independent', 'independent', 'unknown']);
+  assert.deepEqual(classes, ['independent', 'independent', 'informed']);
 });
 
 test('spaces do not answer a required question', async () => {

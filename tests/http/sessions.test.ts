@@ -142,7 +142,7 @@ test('what was shown is told by the Save, and its class is the session\'s', asyn
   const ben = await review.member('reviewer'), study = fresh(), at = review.session(study);
   const theirs = (await ben.post(`${at}/save`, review.body({ dose: '1' }))).json as Schemas['SessionReceipt'];
   const classOf = async (person: Caller) => ((await person.get(at)).json as Schemas['SessionView']).exposureClass;
-  assert.equal(await classOf(ben), 'unknown', 'it was not said');
+  assert.equal(await classOf(ben), 'independent', 'the service showed him nothing');
   const mine = (await ada.post(`${at}/save`, review.body({ dose: '2' }, { exposures: [] }))).json;
   assert.equal(await classOf(ada), 'independent');
   await ada.post(`${at}/save`, review.body({ participants: 2 }, { baseVersion: mine.versionId, exposures: [theirs.answers[0]!.revision] }));

@@ -20,12 +20,11 @@ before(async () => {
 });
 after(() => daemon.done());
 
-async function pair({ strict = true, order = 'random' } = {}) {
-  const review = await Review.ready(daemon, 2);
+async function pair({ order = 'random' } = {}) {
+  const review = await Review.readyBlinded(daemon, 2);
   const { admin: ada, path } = review;
   const setRoles = (person: Caller, ...roles: Schemas['Role'][]) =>
     body(ada.post(`${path}/members`, { investigatorId: person.id, roles }));
-  if (strict) await body(ada.post(`${path}/blinding`, { blinding: 'strict' }));
   await setRoles(ada, 'admin', 'reviewer');
   const ben = await review.member('reviewer', 'reconciler');
   await body(ada.post(`${path}/forms/${review.form}/consensus`, { consensus: true }));
@@ -53,11 +52,20 @@ async function pair({ strict = true, order = 'random' } = {}) {
 
 const reasonOf = async (request: Promise<Reply>) => (await request).json.reason;
 
-test('a project is created strict, and no other value is taken', async () => {
-  const { admin, path } = await Review.create(daemon);
+test('every new project is strict: a lead who still owes her form does not read her colleague’s answers', async () => {
+  const { ada, ben, path, first, complete } = await pair();
+  const { sessionId } = await complete(ben, first);
+  assert.equal((await body(ada.get(path))).blinding, 'strict');
+  assert.equal(await reasonOf(ada.get(`${path}/sessions/${sessionId}`)), 'blinded');
+  await complete(ada, first);
+  await body(ada.get(`${path}/sessions/${sessionId}`));
+});
+
+test('asking for strict blinding is still accepted, and no other value is', async () => {
+  const { admin } = await Review.blinded(daemon);
   const made = await body(admin.post('/v1/projects', { name: 'Strict', blinding: 'strict' }));
   assert.equal((await body(admin.get(`/v1/projects/${made.id}`))).blinding, 'strict');
-  assert.equal((await body(admin.get(path))).blinding, undefined);
+  await body(admin.post(`/v1/projects/${made.id}/blinding`, { blinding: 'strict' }));
   assert.equal((await admin.post('/v1/projects', { name: 'Loose', blinding: 'none' })).status, 400);
   assert.equal((await admin.post(`/v1/projects/${made.id}/blinding`, { blinding: '' })).status, 400);
 });
@@ -218,37 +226,8 @@ test('work that was open again after it was settled is hidden, and no longer kno
   assert.equal(await formClass(ada, first), 'unknown');
 });
 
-test('without strict blinding, a role that could read earlier work makes later work unknown', async () => {
-  const { review, ada, ben, first, second, setRoles, vote, complete, voteClass, formClass, methods } = await pair({
-    strict: false,
-  });
-  await vote(ben, first);
-  await vote(ada, first);
-  await complete(ada, first);
-  await setRoles(ben, 'reviewer');
-  await complete(ada, second);
-  await complete(ben, first);
-  await complete(ben, second);
-  assert.equal(await voteClass(ada, first), 'unknown');
-  assert.deepEqual([await formClass(ben, first), await formClass(ben, second)], ['unknown', 'independent']);
-  await reconcile(ada, taskPath(review, first), choose({}));
-  const text = await methods();
-  assert.doesNotMatch(text, /independently/);
-  assert.match(text, /had seen a colleague's vote \(n = 1\)[^]*had seen a colleague's answers \(n = 1\)/);
-});
-
-test('after the switch, only work that was there before it leaves a doubt', async () => {
-  const { ada, ben, path, first, second, vote, voteClass } = await pair({ strict: false });
-  await vote(ben, first);
-  await body(ada.post(`${path}/blinding`, { blinding: 'strict' }));
-  await vote(ben, second);
-  await vote(ada, first);
-  await vote(ada, second);
-  assert.deepEqual([await voteClass(ada, first), await voteClass(ada, second)], ['unknown', 'independent']);
-});
-
-test('evidencectl turns blinding on, asks and lists', async () => {
-  const { review, ada, ben, path, first, vote } = await pair({ strict: false });
+test('evidencectl asks and lists', async () => {
+  const { review, ada, ben, path, first, vote } = await pair();
   const token = `${daemon.control}.token`;
   writeFileSync(token, ada.token, { mode: 0o600 });
   const common = ['--token-file', token, '--server', daemon.api, '--project', review.project];
@@ -310,10 +289,9 @@ test('a newcomer to a reopened study is not called informed, and is unknown only
 });
 
 test('the methods count a vote that was changed after reading a colleague’s, before the study had all its votes', async () => {
-  const review = await Review.ready(daemon);
+  const review = await Review.readyBlinded(daemon);
   const { admin, path } = review;
   const study = review.studies[0]!;
-  await body(admin.post(`${path}/blinding`, { blinding: 'strict' }));
   const panel = await Screening.add(review, { agreement: { mode: 'majority', reviewers: 3 } });
   const ada = await review.member('admin', 'reviewer');
   await body(panel.decide(await review.member('reviewer'), study, 'exclude'));

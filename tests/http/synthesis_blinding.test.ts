@@ -31,8 +31,7 @@ const IDS_AND_TIMES = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32,}|\
 
 /** The first study is final. Of the second, only Ben has handed in, and he answered `hidden`. */
 async function reviewWith(hidden: Tree) {
-  const review = await Review.create(daemon);
-  await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
+  const review = await Review.blinded(daemon);
   await review.addForm({ target: 2 }, QUESTIONS);
   await review.addStudies(['Ames', 'Bell'].map((name) => ({ title: name, authors: `${name}, A.`, year: 2020 })));
   const [done, open] = review.studies as [string, string];

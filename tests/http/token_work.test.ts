@@ -26,8 +26,7 @@ async function memberWithScript(review: Review): Promise<[Caller, Caller]> {
 const section = async (review: Review, id: string) => textOf(await manuscriptOf(review), id);
 
 test('a vote by a token is in no count of reviewers and in no kappa, and shows only once the record is decided', async () => {
-  const review = await Review.create(daemon);
-  await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
+  const review = await Review.blinded(daemon);
   const screening = await Screening.add(review, { agreement: { mode: 'dual' } });
   await review.addStudies([{ title: 'A' }, { title: 'B' }]);
   const [first, second] = review.studies as [string, string];

@@ -120,8 +120,6 @@ test('the amendment and the versions follow the vote through a merge and a split
 test('in a stage without a form, a version is hidden once its agreement counts hidden votes', async () => {
   const review = await Review.ready(daemon, 1);
   const { admin, path } = review;
-  await body(admin.post(`${path}/blinding`, { blinding: 'strict' }));
-  await body(admin.post(`${path}/disclosures`, { wholeProject: true }));
   const screening = await Screening.add(review, { agreement: { mode: 'majority', reviewers: 5 } });
   const ada = await review.member('admin');
   for (const status of [200, 409]) {

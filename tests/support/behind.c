@@ -3,6 +3,7 @@
 #include "scripted_store.h"
 
 #include "evidenced/records/bson.h"
+#include "evidenced/records/keys.h"
 
 #include <bson/bson.h>
 
@@ -171,4 +172,18 @@ size_t behind_count(struct house *house, enum evd_index_number index, const stru
     evd_txn_close(txn);
     evd_arena_done(&arena);
     return count;
+}
+
+void behind_blind_by_role(struct house *house, evd_uuid project, evd_uuid admin) {
+    const evd_uuid own = house->project;
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    house->project = project;
+    struct evd_project *head = BEHIND_READ(house, project, project, &arena);
+    struct evd_membership *member = BEHIND_READ(house, membership, evd_membership_id(project, admin), &arena);
+    head->is_strict = member->is_strict = false;
+    BEHIND_REPLACE(house, project, head);
+    BEHIND_REPLACE(house, membership, member);
+    house->project = own;
+    evd_arena_done(&arena);
 }

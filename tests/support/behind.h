@@ -32,6 +32,9 @@ void behind_insert(struct house *house, const struct evd_type *type, struct evd_
 /** Replace the stored record by one whose `key` has a value of a type no version writes there. */
 void behind_damage(struct house *house, evd_collection in, evd_uuid id, const char *key);
 
+/** Store a project, whose only member is `admin`, as 0.9.0 did by default. Later members copy its setting. */
+void behind_blind_by_role(struct house *house, evd_uuid project, evd_uuid admin);
+
 /** Take the record away, as no command does. */
 void behind_lose(struct house *house, evd_collection in, evd_uuid id);
 

@@ -42,8 +42,8 @@ static void another_question(void) {
            record->questions.items[1].label = EVD_TEXT("not what was published"));
 }
 
-static void blinded_alone(void) {
-    CHANGE(membership, evd_membership_id(damaged.house->project, damaged.house->admin), record->is_strict = true);
+static void unblinded_alone(void) {
+    CHANGE(membership, evd_membership_id(damaged.house->project, damaged.house->admin), record->is_strict = false);
 }
 
 static void no_form_version(void) {
@@ -454,7 +454,7 @@ static void overdue_assignment(void) {
 
 const struct damage damages[] = {
     {"another question", another_question, "formVersion", "formVersion"},
-    {"a member blinded alone", blinded_alone, "identity", "membership"},
+    {"a member unblinded alone", unblinded_alone, "identity", "membership"},
     {"no form version", no_form_version, "formVersion", "formVersion"},
     {"unbound stage", unbound_stage, "binding", "form"},
     {"unbound form", unbound_form, "binding", "form"},

@@ -462,12 +462,21 @@ void house_furnish(struct house *house, unsigned questions, unsigned target) {
     free(list);
 }
 
+void house_ask_to_see_all(struct house *house, evd_uuid project, evd_uuid member) {
+    struct reply reply =
+        ask_ok(house, &evd_command_request_disclosure, (struct evd_ids){.project = project}, member,
+               evd_uuid_derive("askToSeeAll", &(struct evd_text){(const char *)member.bytes, sizeof member.bytes}, 1),
+               "{\"wholeProject\":true}");
+    reply_done(&reply);
+}
+
 void house_furnish_with(struct house *house, const char *questions, unsigned target) {
     static const struct evd_ids none;
     house->admin = person(0);
     house->project = id_of(
         ask_ok(house, &evd_command_create_project, none, house->admin, command_id(9000), "{\"name\":\"A review\"}"),
         "id");
+    house_ask_to_see_all(house, house->project, house->admin);
     for (unsigned i = 1; i < 10; i++) {
         char body[200], id[EVD_UUID_TEXT_BYTES + 1];
         struct evd_ids ids = {.project = house->project};

@@ -68,6 +68,9 @@ void house_know(struct house *house, const struct house *other);
 /** Stop and start again on what the store holds. */
 void house_restart(struct house *house);
 
+/** What a lead does who will not review. house_furnish does it for the administrator. */
+void house_ask_to_see_all(struct house *house, evd_uuid project, evd_uuid member);
+
 /** A new runtime on the open store, which it takes to be at this level. */
 void house_restart_at_level(struct house *house, int level);
 

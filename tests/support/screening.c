@@ -80,6 +80,7 @@ static const struct reply *step(struct run *run, const struct evd_command *comma
 static void set_up(struct run *run) {
     struct evd_ids *ids = &run->ids;
     ids->project = imports_id(step(run, &evd_command_create_project, 0, 0, json_of("{'name':'P'}")), "id");
+    behind_blind_by_role(run->house, ids->project, person(0)); /* publishing_run_all makes it strict */
     for (unsigned who = 1; who <= 2; who++)
         step(run, &evd_command_set_member, 0, 0,
              json_of("{'investigatorId':%s,'roles':['reviewer']}", quote(person(who)).text));
@@ -222,6 +223,7 @@ static void store_ranking(const struct run *run, evd_uuid best) {
 static void run_model(struct house *house, void (*budgeted)(const struct evd_command *)) {
     struct run *run = &(struct run){.house = house, .budgeted = budgeted, .key = 62000};
     run->ids.project = imports_id(step(run, &evd_command_create_project, 0, 0, json_of("{'name':'M'}")), "id");
+    house_ask_to_see_all(run->house, run->ids.project, person(0));
     step(run, &evd_command_set_member, 0, 0,
          json_of("{'investigatorId':%s,'roles':['reviewer']}", quote(person(1)).text));
     step(run, &evd_command_add_studies, 0, 0, json_of("{'studies':[{'title':'A','abstract':'One. Two.'}]}"));
@@ -251,6 +253,7 @@ static void run_ranking(struct house *house, void (*budgeted)(const struct evd_c
     evd_uuid outer = house->project;
     house->project = run.ids.project =
         imports_id(step(&run, &evd_command_create_project, 0, 0, json_of("{'name':'R'}")), "id");
+    house_ask_to_see_all(house, run.ids.project, person(0));
     step(&run, &evd_command_set_member, 0, 0,
          json_of("{'investigatorId':%s,'roles':['reviewer']}", quote(person(1)).text));
     step(&run, &evd_command_add_studies, 0, 0, json_of("{'studies':[{'title':'A'},{'title':'B'}]}"));

@@ -25,7 +25,7 @@ operations:
     summary: Read a study's discussion
     description: |
       A message is read by its author, by those who have handed in their work in its stage, and by those who may see colleagues' work
-      there. It is hidden from a reviewer who could still do that step, even without strict blinding, unless she has asked to see the work.
+      there. It is hidden from a reviewer who could still do that step, unless she has asked to see the work.
       A reader's later vote or answers in that stage are `informed`.
 
       Includes the messages of studies that were merged into this one. Queries and change requests are shown to the same people as by

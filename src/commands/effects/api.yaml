@@ -133,7 +133,7 @@ types:
     members: {untouched: No saved session., inProgress: Below the target., ready: The target of qualifying sessions is met.}
   reviewer_progress:
     description: One reviewer's work. Where strict blinding hides votes from the caller, a colleague's other counts leave out the studies that are Pending.
-    members: {screened: "All votes that count. Only with strict blinding.", hiddenVotes: Those that `included` and `excluded` leave out., included: Votes to include., excluded: Votes to exclude., incomplete: Sessions saved but not completed., completed: Completed sessions that count., needsUpdating: Votes and completed sessions that stopped counting after a publication.}
+    members: {screened: "All votes that count.", hiddenVotes: Those that `included` and `excluded` leave out., included: Votes to include., excluded: Votes to exclude., incomplete: Sessions saved but not completed., completed: Completed sessions that count., needsUpdating: Votes and completed sessions that stopped counting after a publication.}
   notice_view:
     description: Something that concerns the caller.
     members:

@@ -22,7 +22,7 @@ operations:
 
       Pass the response's `cursor` to the next request, on any daemon and at any later time. An empty `cursor` is the same as none.
 
-      Needs the role `admin`, or `observer` as the caller's only role. With strict blinding, an administrator must have asked to see
+      Needs the role `admin`, or `observer` as the caller's only role. An administrator must have asked to see
       the whole project.
 
       A study is listed when its `version` changes, as by a claim, vote, Save, link or file. While a daemon is unreachable or

@@ -81,8 +81,7 @@ operations:
     summary: Turn on strict blinding
     audit: Turned on strict blinding
     description: |
-      Once this response is sent, administrators, and reconcilers who also review, no longer see colleagues' work on a step that
-      they could still do. It cannot be turned off.
+      Only a project of an earlier release needs this, and only until the server's upgrade is activated. Every other is strict already.
     request: {blinding: strict}
     response: {commandId: 1d7f0a5c-93a4-4b7e-b1de-7f6c9a0e2b44, stamp: "117203451199488001", id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, version: 2}
   RequestDisclosure:
@@ -107,7 +106,7 @@ types:
     members: {blinding: "`strict`, the only value."}
   disclosure_request:
     description: The work to see. Give either `stage` or `wholeProject`.
-    members: {stage: Its profile and its form., study: Only this study of the stage., wholeProject: "Every study, profile and form. A dump of a strict project needs this."}
+    members: {stage: Its profile and its form., study: Only this study of the stage., wholeProject: "Every study, profile and form. A dump needs this."}
   disclosure_view:
     description: A request to see colleagues' work.
     members: {memberId: Who asked., stageId: Absent for the whole project., studyId: Absent for a whole stage.}
@@ -118,7 +117,7 @@ types:
     members: {enrolled: False archives the project; true unarchives it.}
   create_project_request:
     description: A project.
-    members: {roles: "The caller's roles, which must include `admin`. The default is only that.", setup: The stages to begin with., kind: "The kind of question, which is stored in the protocol's first statements.", subjects: "Who was studied, likewise.", blinding: "`strict` hides colleagues' open work from every role that could still do it. Without it, blinding follows roles."}
+    members: {roles: "The caller's roles, which must include `admin`. The default is only that.", setup: The stages to begin with., kind: "The kind of question, which is stored in the protocol's first statements.", subjects: "Who was studied, likewise.", blinding: "Not needed: every project is `strict`."}
     names: {roles: role}
   setup_request:
     description: A project's first stages.
@@ -187,7 +186,7 @@ types:
     members: {id: The question's id., label: Its label., options: Its own options., overall: It is the overall judgement., itemCode: The question's `itemCode`., guide: "Our tips and terms. Forms do not copy them: they apply to a question with this id, or one such as `rob.missing_2`, that has no `guide`.", guideOf: The id of another shipped item whose `guide` it shares.}
   project_view:
     description: A project.
-    members: {origin: Only of a project that was imported from a file., roles: The caller's roles., blinding: "`strict`, or absent while blinding follows roles.", archived: True while the project is read-only., memberId: "The caller's id in this project, if it is not the account's."}
+    members: {origin: Only of a project that was imported from a file., roles: The caller's roles., blinding: "`strict`. Absent only for a project of an earlier release, until the server's upgrade is activated.", archived: True while the project is read-only., memberId: "The caller's id in this project, if it is not the account's."}
     names: {roles: role}
   set_member_request:
     description: A person and all their roles.

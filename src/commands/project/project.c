@@ -83,6 +83,7 @@ void evd_project_insert(struct evd_call *call, struct evd_project *project, stru
     project->created_by = call->caller;
     project->created_at = call->now_ms;
     project->enrolled = true;
+    project->is_strict = true;
     project->has_keys_as_ids = evd_call_level(call) >= EVD_LEVEL_FINDING_KEYS;
     EVD_INSERT_RECORD(call, project, project);
     struct evd_membership *membership = membership_new(call, project, call->caller, roles);
@@ -96,7 +97,7 @@ void evd_project_insert(struct evd_call *call, struct evd_project *project, stru
 static void create_derive(struct evd_call *call) {
     static struct evd_text admin[] = {EVD_TEXT_INIT("admin")};
     const struct evd_create_project_request *request = call->request;
-    struct evd_project project = {.name = request->name, .is_strict = request->blinding.value == EVD_BLINDING_STRICT};
+    struct evd_project project = {.name = request->name};
     evd_project_insert(call, &project, request->roles.count > 0 ? request->roles : ((struct evd_texts){admin, 1}));
     evd_protocol_scope_write(call, request->kind, request->subjects);
     if (request->setup != NULL) evd_setup_write(call, request->setup, (struct evd_published_forms){0});

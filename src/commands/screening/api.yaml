@@ -58,7 +58,7 @@ operations:
       Stores the vote, recomputes the outcome and ends the caller's claim. A first vote needs a claim or a free slot.
 
       In a stage that also has a form, an Include claims that form. An Exclude releases the claim, unless a recent draft keeps it.
-      Without strict blinding, an Include on a `notRetrieved` study marks it `retrieved`.
+      A `notRetrieved` study takes no vote until it is marked `retrieved`.
     request: {profileVersion: 1, decision: exclude, reason: design}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", decisionId: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, studyVersion: 3}
   CompleteAndDecide:
@@ -100,8 +100,7 @@ operations:
     summary: Read a study's screening
     description: |
       A reviewer sees their own vote and the number of votes. Administrators and reconcilers also see all votes and the
-      outcome; those who are reviewers too, only once the outcome is no longer Pending. With strict blinding, whoever could
-      still vote must first vote or ask to see the work.
+      outcome. While that is Pending, whoever could still vote must first vote or ask to see the work.
     response: {studyId: 5d2e8f10-7a3b-8c4d-9e5f-6a7b8c9d0e1f, title: Aspirin after stroke, voteCount: 1, updating: false, own: {id: 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486, authorId: 1b4e28ba-2fa1-41d2-883f-0016d3cca427, decision: include, profileVersion: 1, at: "2026-03-01T09:00:00.000Z"}}
   ListOutcomes:
     tag: Screening

@@ -30,8 +30,7 @@ const TRIALS = [
 
 /** Ada leads and compares. She and Ben extracted both trials alike. */
 async function finishedReview(questions: Schemas['QuestionInput'][], { withDeaths = false, strict = false } = {}) {
-  const review = await Review.create(daemon);
-  if (strict) await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
+  const review = await (strict ? Review.blinded(daemon) : Review.create(daemon));
   const [ada, ben] = [await review.member('admin', 'reviewer', 'reconciler'), await review.member('reviewer')];
   const screening = await Screening.add(review, { agreement: { mode: 'single' } });
   await review.addForm({ target: 2 }, questions);

@@ -1,4 +1,4 @@
-// The pages of a lead from whom work is hidden, and the switch in an older project.
+// The pages of a lead from whom work is hidden.
 import assert from 'node:assert/strict';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
@@ -31,7 +31,7 @@ story('a lead who does not review asks once, and the Team page and the audit log
   await sees(await show(review.admin, 'audit'), 'Asked to see colleagues’ work: every stage');
 });
 
-story('an older project says who can read what, until strict blinding is turned on', async () => {
+story('a project that a program created hides work in the exports, and its complete copy needs a request', async () => {
   const review = await Review.create(daemon);
   await review.addForm({ target: 2 }, [{ id: 'n', label: 'Participants', kind: 'integer' }]);
   await review.addStudies([{ title: 'A trial' }]);
@@ -41,23 +41,13 @@ story('an older project says who can read what, until strict blinding is turned 
   const project = `/projects/${review.project}`;
   await body(partner.post(`${review.session()}/complete`, review.body({ n: 987654 })));
   const voting = await open(partner, `${project}/screen/${screening.stage}/${review.studies[0]}`);
-  await sees(voting, 'Administrators and resolvers may see your vote.');
+  await sees(voting, 'Others vote without seeing yours. Exceptions are recorded.');
 
   const page = await open(lead, `${project}/exports`);
   async function answers() {
     await unfoldExports(page);
     return download(page, page.getByRole('listitem').filter({ hasText: 'Reviewers’ answers' }), 'CSV');
   }
-  await sees(page, 'but have their answers, also on studies that you have yet to extract');
-  assert.match(await answers(), /987654/);
-  await click(page, 'Turn on strict blinding');
-  await sees(page, 'Strict blinding is off');
-  await audit(page, 'blinding-settings');
-  await click(page, 'Turn on strict blinding');
-  await sees(page, 'Strict blinding is on');
-  await voting.reload();
-  await sees(voting, 'Others vote without seeing yours. Exceptions are recorded.');
-  await visit(page, 'Exports');
   assert.doesNotMatch(await answers(), /987654/);
 
   await visit(page, 'Project');

@@ -74,9 +74,8 @@ async function work(review: Review, person: Caller, acknowledged: Change[]): Pro
 
 test('a clock that jumps for a second leaves no trace', async (context) => {
   const { daemon, setOffset } = await start(context);
-  const review = await Review.ready(daemon, 1, { target: 1 });
+  const review = await Review.readyBlinded(daemon, 1, { target: 1 });
   const other = await review.addForm();
-  await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
   const [holder, rival] = [await review.member('reviewer'), await review.member('reviewer')];
   const writers = [await review.member('admin', 'reviewer'), await review.member('admin', 'reviewer')];
   const claim = `${review.path}/stages/${review.stage}/studies/${review.studies[0]}/claim`;

@@ -10,9 +10,8 @@ export const DESIGN: Schemas['QuestionInput'][] = [{ id: 'design', label: 'Desig
 
 /** A priority screening stage, a stage with a form, a stage with both, and one that shares the latter's form. */
 export async function blindedReview(daemon: Daemon, titles: string[]) {
-  const review = await Review.create(daemon);
+  const review = await Review.blinded(daemon);
   const { admin, path } = review;
-  await body(admin.post(`${path}/blinding`, { blinding: 'strict' }));
   await review.addForm({ target: 2 }, questions);
   const exclusionReasons = [{ id: 'animals', label: 'Animals' }];
   const screening = await Screening.add(

@@ -263,9 +263,6 @@ export class ChangingReview {
     },
   };
 
-  /** From now on, administrators do not see the votes on studies that wait for theirs. */
-  blind = () => this.#post('blinding', { blinding: 'strict' });
-
   /** Some changes use up a record. */
   async restock(): Promise<void> {
     if (this.#unscreened.length === 0) this.#unscreened.push(...(await this.#addRecords(UNSCREENED)));

@@ -37,7 +37,10 @@ export class Charted {
 
   /** The studies are labelled "A0 2010", "A1 2012" and so on. */
   static async of(daemon: Daemon, studies: Tree[], questions = CHARTED): Promise<Charted> {
-    const review = await Review.create(daemon);
+    return Charted.in(await Review.create(daemon), studies, questions);
+  }
+
+  static async in(review: Review, studies: Tree[], questions = CHARTED): Promise<Charted> {
     await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements: { kind: 'scoping' } }));
     await review.addForm({ target: 1 }, questions);
     const made = new Charted(review, await review.member('reviewer'));

@@ -14,8 +14,7 @@ export const AMENDMENT = /The analysis “Falls” was removed/;
 export async function hiddenVote(daemon: Daemon, verdict: 'include' | 'exclude', { hasEarlier = false } = {}) {
   const review = await Review.create(daemon);
   const post = (path: string, request: object) => body(review.admin.post(`${review.path}/${path}`, request));
-  await post('blinding', { blinding: 'strict' });
-  await post('disclosures', { wholeProject: true });
+  if (daemon.released) await post('blinding', { blinding: 'strict' });
   await review.addForm({ target: 1 });
   const screening = await Screening.add(review, { agreement: { mode: 'dual' } }, { formId: review.form });
   await settled(review);

@@ -17,6 +17,9 @@ export const questions: Schemas['QuestionInput'][] = [
 
 export type Ids = Record<string, string>;
 
+/** The reviews whose leads have yet to ask, because the daemon runs a release before 0.6.0. */
+export const leadsToAsk = new WeakMap<Daemon, Review[]>();
+
 export class Review {
   form = '';
   formVersion = '';
@@ -25,7 +28,16 @@ export class Review {
 
   private constructor(readonly daemon: Daemon, readonly admin: Caller, readonly project: string) {}
 
+  /** Its lead will not review, so she asks once to see all work. With a release that cannot be asked, `upgrade` does it. */
   static async create(daemon: Daemon, name = 'A review'): Promise<Review> {
+    const review = await Review.blinded(daemon, name);
+    if (/0\.[1-5]\.0$/.test(daemon.released ?? '')) leadsToAsk.set(daemon, [...(leadsToAsk.get(daemon) ?? []), review]);
+    else await review.askToSeeAll();
+    return review;
+  }
+
+  /** Its lead has asked to see nothing. For the tests of blinding. */
+  static async blinded(daemon: Daemon, name = 'A review'): Promise<Review> {
     const admin = new Caller(daemon, 'evidenced:create-project');
     const made = ok(await admin.api.POST('/v1/projects', { params: { header: { 'Idempotency-Key': newKey() } }, body: { name } }));
     return new Review(daemon, admin, made.id);
@@ -38,10 +50,23 @@ export class Review {
 
   /** One with everything: `studies` of them, `target` reviewers wanted. */
   static async ready(daemon: Daemon, studies = 1, capacity: Schemas['CapacityInput'] = { target: 2 }): Promise<Review> {
-    const review = await Review.create(daemon);
-    await review.addForm(capacity);
-    await review.addStudies(Array.from({ length: studies }, (_, i) => ({ title: `Study ${i}` })));
-    return review;
+    return (await Review.create(daemon)).#furnish(studies, capacity);
+  }
+
+  /** The same, with a lead who has asked to see nothing. */
+  static async readyBlinded(daemon: Daemon, studies = 1, capacity: Schemas['CapacityInput'] = { target: 2 }): Promise<Review> {
+    return (await Review.blinded(daemon)).#furnish(studies, capacity);
+  }
+
+  async #furnish(studies: number, capacity: Schemas['CapacityInput']): Promise<Review> {
+    await this.addForm(capacity);
+    await this.addStudies(Array.from({ length: studies }, (_, i) => ({ title: `Study ${i}` })));
+    return this;
+  }
+
+  async askToSeeAll(person = this.admin): Promise<Caller> {
+    await body(person.post(`${this.path}/disclosures`, { wholeProject: true }));
+    return person;
   }
 
   get path(): string {

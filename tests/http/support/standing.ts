@@ -77,8 +77,7 @@ export class Standing {
 
   /** Ada and Ben have extracted First 2001 and Second 2002 alike. */
   static async of(daemon: Daemon, { strict = false, form = {} as Form, more = {} as Tree } = {}): Promise<Standing> {
-    const review = await Review.create(daemon);
-    if (strict) await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
+    const review = await (strict ? Review.blinded(daemon) : Review.create(daemon));
     await review.addForm({ target: 2 }, questionsOf(form));
     await review.addStudies(['First', 'Second'].map((name, at) => ({ title: name, authors: name, year: 2001 + at })));
     const made = new Standing(review, await review.member('reviewer'), await review.member('reviewer'));

@@ -8,7 +8,7 @@ import { asOperator, type Schemas } from './caller.js';
 import { Daemon } from './daemon.js';
 import { ctl } from './integrity.js';
 import { runCommand } from './mongodb.js';
-import type { Review } from './review.js';
+import { leadsToAsk, type Review } from './review.js';
 
 export const onMongoDB = process.env['EVIDENCED_TEST_STORE'] === 'mongodb';
 
@@ -102,6 +102,7 @@ export async function upgrade(daemon: Daemon): Promise<void> {
   if (onMongoDB) buildIndexes(daemon);
   daemon.released = null;
   await daemon.restart();
+  for (const review of leadsToAsk.get(daemon)?.splice(0) ?? []) await review.askToSeeAll();
 }
 
 /** Stops the daemon and starts a release on its data, or this build for null. */

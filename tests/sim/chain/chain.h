@@ -178,6 +178,7 @@ struct expected_stage {
     study_set has_slot, begun, done;
     study_set results[RESULTS];
     study_set worked_on[MEMBERS], claimed[MEMBERS];
+    study_set handed_in[MEMBERS]; /* a vote that counts */
 };
 
 struct expected {

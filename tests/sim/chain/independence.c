@@ -137,12 +137,11 @@ static void take_step(struct independence *model) {
 static void create_project(struct independence *model) {
     struct chain *chain = model->chain;
     chain_must(chain, &evd_command_create_project, ADMIN,
-               json_of("{'name':'Chain',%s'setup':{'stages':["
+               json_of("{'name':'Chain','setup':{'stages':["
                        "{'name':'0','profile':{'agreement':{'mode':'dual','consensus':true}}},"
                        "{'name':'1','profile':{'agreement':{'mode':'tieBreak','consensus':true}}},"
                        "{'name':'2','form':{'capacity':{'target':2,'cap':3},'consensus':true,'questions':"
-                       "[{'id':'q','label':'Q','kind':'choice','options':[{'id':'o0','label':'O'}]}]}}]}}",
-                       model->is_strict ? "'blinding':'strict'," : ""));
+                       "[{'id':'q','label':'Q','kind':'choice','options':[{'id':'o0','label':'O'}]}]}}]}}"));
     chain->house.project = chain->ids.project = imports_id(&chain->last, "id");
     chain->house.admin = person(ADMIN);
     const json_t *stages = json_object_get(chain_must(chain, &evd_command_list_stages, ADMIN, NULL), "items");
@@ -163,6 +162,7 @@ static void create_project(struct independence *model) {
 static void set_up(struct independence *model) {
     struct chain *chain = model->chain;
     create_project(model);
+    if (!model->is_strict) behind_blind_by_role(&chain->house, chain->ids.project, person(ADMIN));
     chain->team = MEMBERS;
     chain_must(chain, &evd_command_set_member, ADMIN,
                json_of("{'investigatorId':%s,'roles':['admin']}", ID(person(OBSERVER))));

@@ -145,6 +145,7 @@ static void open_chain(struct chain *chain, unsigned seed, const char *release) 
     else if (evd_store_fixture_is_mongo() && seed % 2 == 1)
         chain_begin_embedded(chain);
     chain_set_up(chain);
+    if (release == NULL) house_ask_to_see_all(&chain->house, chain->ids.project, person(OBSERVER));
     end_step(chain);
 }
 

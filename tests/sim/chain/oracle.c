@@ -107,8 +107,8 @@ static void add_screening(struct expected *expected, struct chain *chain, const 
         if (entry->votes.count + entry->withdrawals.count > 0) chain->stages[at].had_vote |= bit;
         for (unsigned who = 0; who < MEMBERS; who++) {
             const struct evd_vote *vote = evd_screening_vote(entry, person(who));
-            if ((vote != NULL && counts(&chain->stages[at], vote)) ||
-                evd_uuids_contain(entry->adjudicators, person(who)))
+            if (vote != NULL && counts(&chain->stages[at], vote)) stage->handed_in[who] |= bit;
+            if ((stage->handed_in[who] & bit) != 0 || evd_uuids_contain(entry->adjudicators, person(who)))
                 stage->worked_on[who] |= bit;
             /* A claim is dormant once others have excluded the study. */
             if (result == EXCLUDED && (vote == NULL || vote->verdict.value != EVD_VERDICT_EXCLUDE))

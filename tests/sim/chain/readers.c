@@ -173,7 +173,8 @@ static void check_stages(struct chain *chain, const struct expected *expected) {
                json_of("{'investigatorId':%s,'roles':[]}", chain_json_id(chain, person(probe))));
 }
 
-/* A reviewer sees no outcome. One who also reconciles or administers sees those that are not pending. */
+/* A reviewer sees no outcome. One who also reconciles or administers sees those that are not pending, or have her vote.
+ */
 static void check_study_list(struct chain *chain, const struct expected *expected, unsigned who) {
     expect_set(chain, "the study list", listed(chain, &evd_command_list_studies, who, "id"), expected->present);
     const json_t *studies = json_object_get(chain->last.body, "items");
@@ -191,7 +192,8 @@ static void check_study_list(struct chain *chain, const struct expected *expecte
     }
     for (unsigned at = 0; at < PROFILES; at++) {
         study_set decided = expected->present & (expected->stages[at].done | expected->stages[at].results[CONFLICT]);
-        expect_set(chain, "the visible outcomes", shown[at], who <= RECONCILER ? decided : 0);
+        study_set voted = expected->present & expected->stages[at].handed_in[who];
+        expect_set(chain, "the visible outcomes", shown[at], who <= RECONCILER ? decided | voted : 0);
     }
 }
 

@@ -119,7 +119,7 @@ static void check_screening(struct chain *chain, const struct expected *expected
     csv_rows_done(&rows);
 }
 
-/* Somebody who reviews, and may export, gets no colleague's vote on a study that is still pending. */
+/* Somebody who reviews, and may export, gets no colleague's vote on a pending study that lacks hers. */
 static void check_blinded_votes(struct chain *chain, const struct expected *expected) {
     unsigned who = chain->first_reviewer;
     struct csv_rows rows = exported(chain, chain_request(chain, &evd_command_export_decisions, who, NULL));
@@ -130,7 +130,8 @@ static void check_blinded_votes(struct chain *chain, const struct expected *expe
         shown[at] |= 1U << chain_study_index(chain, csv_cell(&rows, row, "study/id"));
     }
     for (unsigned at = 0; at < PROFILES; at++)
-        expect_set(chain, "colleagues' pending votes", shown[at] & expected->stages[at].results[PENDING], 0);
+        expect_set(chain, "colleagues' pending votes",
+                   shown[at] & expected->stages[at].results[PENDING] & ~expected->stages[at].handed_in[who], 0);
     csv_rows_done(&rows);
 }
 

@@ -86,6 +86,7 @@ void standing_set_up(struct standing *model, struct chain *chain, unsigned targe
                        target, target + below(chain, 2), standing_questions(model, 1)));
     chain->house.project = chain->ids.project = imports_id(&chain->last, "id");
     chain->house.admin = person(ADMIN);
+    house_ask_to_see_all(&chain->house, chain->ids.project, person(ADMIN));
     const json_t *stages = json_object_get(chain_must(chain, &evd_command_list_stages, ADMIN, NULL), "items");
     const struct reply stage = {.body = json_array_get(stages, 0)};
     model->stages[0] = chain->stages[EXTRACTION].id = imports_id(&stage, "id");

@@ -49,11 +49,11 @@ bool step_close_screening(struct chain *chain, struct target at) {
                    json_of("{'baseVersion':%lld,'order':'priority'}", chain_settings_version(chain)));
     stage->has_priority_order = true;
     train(chain);
-    chain_must(chain, &evd_command_close_screening, ADMIN,
+    chain_must(chain, &evd_command_close_screening, OBSERVER,
                json_of("{'baseVersion':%lld,'force':true}", chain_settings_version(chain)));
     while (stage->closed_for < before.counted) /* up to the newest study that the test counted */
         stage->closed_for = stage->closed_for << 1 | 1;
-    const json_t *closure = json_object_get(chain_must(chain, &evd_command_get_ranking, ADMIN, NULL), "closure");
+    const json_t *closure = json_object_get(chain_must(chain, &evd_command_get_ranking, OBSERVER, NULL), "closure");
     expect_count(chain, closure, "setAside", before.counted & ~stage->had_vote);
     return true;
 }

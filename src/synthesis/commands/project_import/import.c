@@ -227,7 +227,7 @@ static void finish(struct evd_call *call, const struct importing *state) {
     evd_protocol_scope_write(call, evd_name_of(source->project->review->question_type),
                              evd_name_of(source->project->review->subjects));
     if (evd_call_level(call) >= EVD_LEVEL_ORIGIN_REPORT) write_report(call, source);
-    evd_project_insert(call, &(struct evd_project){.name = source->name, .is_strict = true, .origin = &origin},
+    evd_project_insert(call, &(struct evd_project){.name = source->name, .origin = &origin},
                        (struct evd_texts){roles, EVD_COUNT_OF(roles)});
     EVD_DELETE_RECORD(call, project_deletion, state->deletion);
     if (!source->project->has_version) {

@@ -9,7 +9,7 @@ import { Card, PagedList } from '../../ui/layout';
 
 /** Who has asked to see colleagues' work. */
 export function DisclosuresCard() {
-  const { api, stages, isStrict, link, hasRole } = useProject();
+  const { api, stages, isStrict } = useProject();
   const members = useMembers();
   const mayAsk = useBlinding().isBlinded({});
 
@@ -23,8 +23,8 @@ export function DisclosuresCard() {
     <Card title="Who asked to see colleagues’ work" actions={mayAsk && <AskButton />}>
       {!isStrict && (
         <p class="muted">
-          In this review, administrators and resolvers need not ask, so nothing records what they saw.{' '}
-          {hasRole('admin') && <a href={link('settings')}>Turn on strict blinding</a>}
+          Until the server’s upgrade is activated, administrators and resolvers need not ask, so nothing records what
+          they saw.
         </p>
       )}
       <PagedList load={(page) => api.get('/disclosures', {}, page)} empty={isStrict && 'Nobody has asked.'}>

@@ -9,7 +9,7 @@ import { suggestionsOf } from '../../rules/next-steps';
 import { importedText } from '../../rules/overview';
 import { Icon } from '../../ui/icon';
 import { Loaded, Note, Page } from '../../ui/layout';
-import { BlindingNote } from './blinding-note';
+import { AskNote } from './ask-note';
 import { FirstStep } from './first-step';
 import { Funnel } from './funnel';
 import { InvitePartner } from './invite-partner';
@@ -97,7 +97,7 @@ function Progress({ overview }: Props) {
       {isEmpty ? <Beginning overview={overview} /> : <ResultAndTodo overview={overview} />}
       {mayEdit && <Reminders steps={steps} />}
       {mayEdit && <TeamNotes steps={steps} />}
-      {mayEdit && <BlindingNote steps={steps} />}
+      {mayEdit && <AskNote steps={steps} />}
     </>
   );
 }

@@ -5,7 +5,6 @@ import { useNavigate } from '../../ui/hooks';
 import { Card, Loaded, Page } from '../../ui/layout';
 import { useGet } from '../../api/query';
 import { RenameForm } from '../../ui/rename-form';
-import { BlindingCard } from './blinding-card';
 import { DumpCard } from './dump-card';
 import { tracked } from '../../api/commands';
 import { ok } from '../../api/project-api';
@@ -39,7 +38,6 @@ export function SettingsPage() {
           </Loaded>
         </Card>
       )}
-      <BlindingCard />
       <Card title="Archiving">
         <p class="muted">An archived project can be read and exported, but not changed. You can undo this.</p>
         <div class="row">
