@@ -102,7 +102,7 @@ test('a dump brings back neither access, an invitation, a deleted file nor an er
 test('an administrator gets a dump only of an archived project, after an audited request of their own', async () => {
   const review = await Review.ready(server),
     { admin, path } = review,
-    colleague = await review.member('admin');
+    colleague = await review.askToSeeAll(await review.member('admin'));
   assert.equal((await admin.refused('Refused', 'POST', `${path}/dump-requests`))['reason'], 'enrolment');
   const archiving = await body(admin.post(`${path}/enrolment`, { enrolled: false }));
   for (const query of ['', `?request=${archiving.commandId}`])
