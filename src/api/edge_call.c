@@ -54,7 +54,8 @@ void evd_edge_leave(struct evd_edge_request *request) {
 }
 
 void evd_edge_leave_unless_large(struct evd_edge_request *request) {
-    if (request->call.outcome.code != EVD_OK || request->call.receipt.size_bytes < LARGE_RESPONSE_BYTES)
+    const size_t unsent_bytes = request->is_spooled ? request->body_bytes : request->call.receipt.size_bytes;
+    if (request->call.outcome.code != EVD_OK || unsent_bytes < LARGE_RESPONSE_BYTES)
         evd_edge_leave(request);
     else if (request->held_download != NULL)
         leave_limit(request->edge, &request->held);

@@ -86,6 +86,7 @@ struct evd_edge_request {
     int64_t answered_us;       /* monotonic; when the metrics were recorded */
     enum evd_outcome_code outcome;
     size_t body_bytes;
+    bool is_spooled; /* the server holds all of the stream until the client has read it */
     bool has_end_mark;
     char end_mark[EVD_END_MARK_BYTES + 1];
 };
@@ -270,7 +271,8 @@ void evd_edge_leave_with(struct evd_edge_request *request,
 /** Handles the end of one run of a streamed view: begins, continues or ends the response. */
 void evd_edge_stream_run_done(struct evd_edge_request *request);
 
-/** Applies `Prefer: end-mark` to a view's complete reply, or to the head of a streamed one. Returns `reply`. */
+/** Lets the client see a download's end, by Body-Length and `Prefer: end-mark`. For a view's complete reply, or the
+ * head of a streamed one. Returns `reply`. */
 struct evd_edge_reply *evd_edge_mark_end(struct evd_edge_request *request, struct evd_edge_reply *reply);
 
 /** Produces the next piece of a streamed response, when the server requests it. */

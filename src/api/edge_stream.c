@@ -6,6 +6,11 @@
  *       ► a piece: the response begins ► `more` ► run ► a piece … ► the last piece
  *                                                     ► refused: the response is truncated
  *
+ * Some proxies end a truncated response as if it were complete, and half a CSV file looks like a whole one. So the
+ * server spools the pieces and sends them with their length, and a refusal of any run is an ordinary problem. Only
+ * archives are sent as they are made: with full texts they can exceed the spool, and a truncated one does not open. A
+ * client that wants to know at once asks for the end mark.
+ *
  * The request counts against its caller's concurrency limit from the first run to the last. Its metrics are recorded by
  * the last or refused run, or when the exchange ends if the client has left.
  */
@@ -33,11 +38,18 @@ static struct evd_text end_mark_after(struct evd_edge_request *request, size_t s
     return (struct evd_text){request->end_mark, EVD_END_MARK_BYTES};
 }
 
+static bool is_spooled(const struct evd_call *call) {
+    const char *type = evd_edge_content_type(call->command);
+    const bool is_archive = strcmp(type, "application/zip") == 0 || strcmp(type, "application/octet-stream") == 0;
+    return !is_archive && !call->command->endless && call->download == NULL; /* a stored file's length is known */
+}
+
 /* Ranges get no end mark, because they state their size. Nor do immutable responses, which a cache could give to a
  * client that did not ask for the mark. */
 struct evd_edge_reply *evd_edge_mark_end(struct evd_edge_request *request, struct evd_edge_reply *reply) {
     const struct evd_command *command = request->call.command;
     struct evd_http_response *response = &reply->response;
+    response->states_length = response->status < 300 && (command->streamed || command->content_type != NULL);
     const bool wants_mark =
         !command->endless && !command->immutable && evd_edge_prefers(request, EVD_TEXT(EVD_END_MARK_PREFERENCE));
     if (wants_mark && response->status == 304) response->unsent_bytes += EVD_END_MARK_BYTES;
@@ -101,6 +113,7 @@ static void begin(struct evd_edge_request *request) {
     if (response.content_type == NULL) response.content_type = evd_edge_content_type(request->call.command);
     response.body = request->call.receipt;
     response.streamed = true;
+    response.is_spooled = request->is_spooled = is_spooled(&request->call);
     request->streams = true;
     request->exchange->arena.account->is_admitted = true; /* from here on, a refusal could only truncate the response */
     request->body_bytes = response.body.size_bytes;

@@ -89,6 +89,7 @@ enum evd_outcome_code evd_problem_of_status(unsigned status) {
     case 404: return EVD_NOT_FOUND;
     case 405: return EVD_METHOD_NOT_ALLOWED;
     case 408: return EVD_REQUEST_TIMEOUT;
+    case 409: return EVD_SIZE_LIMIT_EXCEEDED;
     case 411: return EVD_LENGTH_REQUIRED;
     case 413: return EVD_BODY_TOO_LARGE;
     case 414: return EVD_PATH_TOO_LONG;

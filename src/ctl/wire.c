@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 enum { CONNECT_SECONDS = 10, SILENCE_SECONDS = 120, FIRST_BYTES = 16 * 1024 };
+enum { DOWNLOAD_SILENCE_SECONDS = 600 }; /* nothing of an export is sent until all of it is made */
 
 struct evd_ctl_wire {
     CURL *handle;
@@ -106,7 +107,7 @@ static struct evd_ctl_download *download_of(struct exchange *exchange) {
     /* Only a stored file has a name, and its digest as the ETag. */
     bool is_file = strstr(response_header(exchange, "Content-Disposition"), "filename") != NULL;
     evd_ctl_download_init(&exchange->download, exchange->call->sink, is_marked,
-                          is_file ? response_header(exchange, "ETag") : "");
+                          response_header(exchange, "Body-Length"), is_file ? response_header(exchange, "ETag") : "");
     return &exchange->download;
 }
 
@@ -181,7 +182,8 @@ static void add_headers(struct exchange *exchange) {
         (void)snprintf(line, sizeof line, "Idempotency-Key: %s", call->key);
         add_header(exchange, line);
     }
-    if (call->sink != NULL) add_header(exchange, "Prefer: " EVD_END_MARK_PREFERENCE);
+    if (call->sink != NULL && evd_ctl_download_needs_mark(call->path))
+        add_header(exchange, "Prefer: " EVD_END_MARK_PREFERENCE);
     if (call->prefer_wait_s > 0) {
         (void)snprintf(line, sizeof line, "Prefer: wait=%u", call->prefer_wait_s);
         add_header(exchange, line);
@@ -243,7 +245,8 @@ static void set_up(struct exchange *exchange) {
     SET(exchange, CURLOPT_NOPROGRESS, 0L);
     SET(exchange, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_SECONDS);
     SET(exchange, CURLOPT_LOW_SPEED_LIMIT, 1L);
-    SET(exchange, CURLOPT_LOW_SPEED_TIME, call->silence_s > 0 ? call->silence_s : (long)SILENCE_SECONDS);
+    const long usual_silence_s = call->sink != NULL ? (long)DOWNLOAD_SILENCE_SECONDS : (long)SILENCE_SECONDS;
+    SET(exchange, CURLOPT_LOW_SPEED_TIME, call->silence_s > 0 ? call->silence_s : usual_silence_s);
 }
 
 /* What came of it. */

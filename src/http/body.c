@@ -17,13 +17,26 @@ static struct evd_guard_refusal grow_on_heap(struct evd_http_body *body, size_t 
     return EVD_GUARD_PASS;
 }
 
+/* False, with the body unchanged, if the memory budget has no room for it. */
+static bool move_to_heap(struct evd_http_body *body, size_t capacity_bytes) {
+    if (body->spooled.bytes == NULL) return grow_on_heap(body, capacity_bytes).status == 0;
+    struct evd_http_body moved = {.account = body->account};
+    if (grow_on_heap(&moved, capacity_bytes).status != 0) return false;
+    memcpy(moved.bytes, body->bytes, body->size_bytes + 1);
+    evd_spool_give_back(body->spool, &body->spooled);
+    body->bytes = moved.bytes;
+    return true;
+}
+
 static struct evd_guard_refusal grow_in_spool(struct evd_http_body *body, size_t capacity_bytes) {
     char *heap = body->spooled.bytes == NULL ? body->bytes : NULL;
     switch (evd_spool_take(body->spool, capacity_bytes, &body->spooled)) {
     case EVD_SPOOL_OK: break;
     case EVD_SPOOL_BUSY:
         return (struct evd_guard_refusal){429, "Too many large transfers are in progress; please try again shortly."};
-    case EVD_SPOOL_FULL: return (struct evd_guard_refusal){507, "The server has too little disk space for the body."};
+    case EVD_SPOOL_FULL:
+        if (body->may_replace_disk && move_to_heap(body, capacity_bytes)) return EVD_GUARD_PASS;
+        return (struct evd_guard_refusal){507, "The server has too little disk space for the body."};
     }
     body->bytes = body->spooled.bytes;
     if (heap == NULL) return EVD_GUARD_PASS;
@@ -66,6 +79,12 @@ static size_t rounded_up(size_t size_bytes) {
     while (rounded < size_bytes)
         rounded += rounded < STEP_BYTES ? rounded : STEP_BYTES;
     return rounded;
+}
+
+bool evd_http_body_outgrows_spool(const struct evd_http_body *body, size_t added_bytes) {
+    const size_t total_bytes = body->size_bytes + added_bytes;
+    return body->spool != NULL && total_bytes > EVD_HTTP_SPOOL_ABOVE_BYTES &&
+           rounded_up(total_bytes) >= evd_spool_most_bytes(body->spool);
 }
 
 struct evd_guard_refusal evd_http_body_append(struct evd_http_body *body, struct evd_text data) {

@@ -16,11 +16,15 @@ struct evd_http_body {
     char *bytes;                        /* NUL-terminated; may move when the body grows */
     size_t size_bytes, capacity_bytes;
     struct evd_spooled spooled;
+    bool may_replace_disk; /* use the heap, within the budget, if the disk is full */
 };
 
 /** Allocates for a total of size_bytes. Refuses with 429 (spool or memory busy), 503 (out of memory) or 507 (disk
  * full). */
 struct evd_guard_refusal evd_http_body_reserve(struct evd_http_body *body, size_t size_bytes);
+
+/** Would the body exceed the spool with that much more, even if it had the spool to itself? */
+bool evd_http_body_outgrows_spool(const struct evd_http_body *body, size_t added_bytes);
 
 /** Copies `data` to the end. Refuses as evd_http_body_reserve does. */
 struct evd_guard_refusal evd_http_body_append(struct evd_http_body *body, struct evd_text data);

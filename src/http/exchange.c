@@ -213,10 +213,11 @@ void evd_http_exchange_hand_back(struct evd_http_private *exchange) {
 }
 
 static enum MHD_Result respond_or_buffer(struct evd_http_private *exchange) {
-    bool buffers = exchange->answer.streamed && exchange->answer.stream_bytes == 0 && exchange->shown.is_old &&
-                   exchange->shown.method != EVD_HTTP_HEAD;
+    bool buffers = exchange->answer.streamed && exchange->answer.stream_bytes == 0 &&
+                   (exchange->answer.is_spooled || exchange->shown.is_old) && exchange->shown.method != EVD_HTTP_HEAD;
     if (!buffers) return evd_http_respond(exchange);
     exchange->step = EVD_STEP_BUFFER;
+    exchange->buffered.may_replace_disk = true;
     exchange->piece = exchange->answer.body;
     evd_http_connection_streams(exchange->connection);
     return evd_http_stream_buffer(exchange);

@@ -72,7 +72,7 @@ enum evd_http_step {
     EVD_STEP_BODY,     /* a piece of the body, or its end */
     EVD_STEP_DISCARD,  /* the same, but the response is decided and the body is dropped */
     EVD_STEP_ANSWER,   /* the application is producing the response */
-    EVD_STEP_BUFFER,   /* a stream is being buffered for HTTP/1.0 */
+    EVD_STEP_BUFFER,   /* a stream is being spooled */
     EVD_STEP_SENDING,  /* the library is sending the response */
 };
 
@@ -96,7 +96,7 @@ struct evd_http_private {
     /* For a streamed response: the bytes that the library has not read yet. Written before the handover. */
     struct evd_text piece;
     bool piece_is_last, is_cut;
-    struct evd_http_body buffered; /* the entire stream, for HTTP/1.0 */
+    struct evd_http_body buffered; /* all of a spooled stream */
 
     struct evd_text raw; /* the undecoded request target; bytes NULL if longer than EVD_TARGET_BYTES */
     size_t raw_bytes;

@@ -2,7 +2,9 @@
 
 #include "evidenced/base/clock.h"
 
-enum { STREAM_BLOCK_BYTES = 16384 }; /* the block size for HTTP/1.0; chunks use the library's own buffer */
+#include <inttypes.h>
+
+enum { STREAM_BLOCK_BYTES = 16384 }; /* the block size if the length is known; chunks use the library's own buffer */
 
 enum { LONG_BODY_BYTES = 64 * 1024 }; /* a larger body may not fit the socket's buffer, and so waits for the client */
 
@@ -21,12 +23,27 @@ static bool comes_in_chunks(const struct evd_http_private *exchange) {
     return !exchange->shown.is_old && exchange->shown.method != EVD_HTTP_HEAD;
 }
 
+static bool add_body_length(struct MHD_Response *response, const struct evd_http_private *exchange) {
+    const struct evd_http_response *answer = &exchange->answer;
+    uint64_t size_bytes = answer->body.size_bytes;
+    if (answer->streamed && exchange->step == EVD_STEP_BUFFER)
+        size_bytes = exchange->buffered.size_bytes;
+    else if (answer->streamed && answer->stream_bytes > 0)
+        size_bytes = answer->stream_bytes;
+    else if (answer->streamed)
+        return true;
+    char text[sizeof "18446744073709551615"];
+    (void)snprintf(text, sizeof text, "%" PRIu64, size_bytes);
+    return add_header(response, "Body-Length", evd_text_from(text));
+}
+
 static bool add_headers(struct MHD_Response *response, const struct evd_http_private *exchange) {
     const struct evd_http_response *answer = &exchange->answer;
     bool close = answer->close || (answer->streamed && answer->stream_bytes == 0 && !comes_in_chunks(exchange)) ||
                  atomic_load(&exchange->shown.server->quiesced);
     if (!add_header(response, "X-Request-Id", exchange->shown.request_id)) return false;
     if (close && !add_header(response, "Connection", EVD_TEXT("close"))) return false;
+    if (answer->states_length && !add_body_length(response, exchange)) return false;
     /* An empty file has a content type too. */
     bool is_content = answer->body.size_bytes > 0 || answer->streamed || answer->status == 200;
     if (answer->content_type != NULL && is_content &&

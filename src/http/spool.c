@@ -110,6 +110,10 @@ void evd_spool_give_back(struct evd_spool *spool, struct evd_spooled *spooled) {
     *spooled = (struct evd_spooled){.bytes = NULL};
 }
 
+uint64_t evd_spool_most_bytes(const struct evd_spool *spool) {
+    return spool->most_bytes;
+}
+
 uint64_t evd_spool_held_bytes(struct evd_spool *spool) {
     return atomic_load(&spool->held_bytes);
 }

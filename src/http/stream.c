@@ -59,19 +59,29 @@ static bool is_disconnected(const struct evd_http_connection *connection) {
     return poll(&watched, 1, 0) > 0; /* with no events requested: POLLHUP or POLLERR */
 }
 
-/* Buffers the whole stream, because HTTP/1.0 has no chunks, and only a Content-Length reveals truncation. A TCP reset
- * would not get through a proxy. */
+/* Adds the current piece to the spooled response. */
+static struct evd_guard_refusal spool_piece(struct evd_http_private *exchange) {
+    struct evd_guard_refusal refusal = {
+        409, "This file is larger than the server's spool. Export review.zip, which has no such limit, or a part."};
+    if (!evd_http_body_outgrows_spool(&exchange->buffered, exchange->piece.size_bytes))
+        refusal = evd_http_body_append(&exchange->buffered, exchange->piece);
+    if (refusal.status == 507)
+        refusal.what = "The server's disk is full, and this file does not fit in its memory. Ask the operator to free "
+                       "space, or export review.zip, which needs none.";
+    if (refusal.status != 0 && !exchange->answer.is_spooled)
+        refusal.what = "The server has no room to buffer this response for HTTP/1.0. Use HTTP/1.1 "
+                       "(in nginx: proxy_http_version 1.1).";
+    return refusal;
+}
+
+/* Collects the whole stream, because only a length reveals truncation through every proxy. */
 enum MHD_Result evd_http_stream_buffer(struct evd_http_private *exchange) {
     static const struct evd_guard_refusal failed = {503, "The response could not be completed."};
     do {
         if (is_disconnected(exchange->connection)) return MHD_NO;
         if (exchange->is_cut) return evd_http_exchange_refuse(exchange, failed);
-        struct evd_guard_refusal refusal = evd_http_body_append(&exchange->buffered, exchange->piece);
-        if (refusal.status != 0) {
-            refusal.what = "The server has no disk space to buffer this response for HTTP/1.0. Use HTTP/1.1 "
-                           "(in nginx: proxy_http_version 1.1).";
-            return evd_http_exchange_refuse(exchange, refusal);
-        }
+        struct evd_guard_refusal refusal = spool_piece(exchange);
+        if (refusal.status != 0) return evd_http_exchange_refuse(exchange, refusal);
         if (exchange->piece_is_last) return evd_http_respond(exchange);
     } while (ask_for_more(exchange));
     return MHD_YES;

@@ -24,21 +24,29 @@ function clientOf(text: string, chunkSize: number, init: ResponseInit): Client {
   });
 }
 
-async function exported(text: string, chunkSize: number): Promise<string> {
-  const result = await clientOf(text, chunkSize, { headers: { 'Preference-Applied': 'end-mark' } }).exports.open(
-    '/v1/projects/{project}/exports/references.csv',
-    { path: { project: 'p' } },
-  );
+async function exported(name: 'references.csv' | 'review.zip', client: Client): Promise<string> {
+  const result = await client.exports.open(`/v1/projects/{project}/exports/${name}`, { path: { project: 'p' } });
   assert.ok(result.outcome === 'Done');
   return (await wholeBlob(result.body)).text();
 }
 
-test('an export loses its end mark however it is chunked, and fails wherever it is cut', async () => {
-  for (let size = 0; size < MARKED.length; size++) {
-    assert.equal(await exported(MARKED, size + 1), CONTENT);
-    await assert.rejects(exported(MARKED.slice(0, size), 7), IncompleteDownload);
+test('a table fails wherever it is cut, whatever length a compressing proxy gave it', async () => {
+  const headers = { 'Body-Length': `${CONTENT.length}`, 'Content-Encoding': 'gzip', 'Content-Length': '7' };
+  const table = (text: string, chunkSize: number) => exported('references.csv', clientOf(text, chunkSize, { headers }));
+  for (let size = 0; size < CONTENT.length; size++) {
+    assert.equal(await table(CONTENT, size + 1), CONTENT);
+    await assert.rejects(table(CONTENT.slice(0, size), 7), IncompleteDownload);
   }
-  await assert.rejects(exported(MARKED.slice(1), 7), IncompleteDownload);
+});
+
+test('an archive loses its end mark however it is chunked, and fails wherever it is cut', async () => {
+  const headers = { 'Preference-Applied': 'end-mark' };
+  const archive = (text: string, chunkSize: number) => exported('review.zip', clientOf(text, chunkSize, { headers }));
+  for (let size = 0; size < MARKED.length; size++) {
+    assert.equal(await archive(MARKED, size + 1), CONTENT);
+    await assert.rejects(archive(MARKED.slice(0, size), 7), IncompleteDownload);
+  }
+  await assert.rejects(archive(MARKED.slice(1), 7), IncompleteDownload);
 });
 
 test('a range that is shorter than its Content-Range is not returned', async () => {

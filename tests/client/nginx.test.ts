@@ -116,7 +116,7 @@ before(async () => {
     await reviewer.post(`${review.session(study)}/complete`, review.body({ notes: 'x'.repeat(20000) }));
   exportPath = `${review.path}/forms/${review.form}/exports/answers.csv`;
   const direct = await review.admin.get(exportPath);
-  assert.equal(direct.headers.get('transfer-encoding'), 'chunked', 'the export is large enough to be streamed');
+  assert.equal(direct.headers.get('etag'), null, 'the export is large enough to be made in pieces');
   exported = direct.text;
   writeFileSync(`${directory}/token`, review.admin.token, { mode: 0o600 });
   await startNginx();

@@ -84,3 +84,16 @@ test('a workbook that outgrows the disk moves to memory', options, async (contex
   fill('disk', (64 + 14) * MIB); // the reserve, and room for the first rows
   assert.ok(workbook.equals(await exported(review, 'references.xlsx')));
 });
+
+test('a table that outgrows the disk moves to memory', options, async (context) => {
+  const { daemon, fill } = await startOnSmallDisk(context);
+  const review = await Review.create(daemon);
+  await addStudies(review, 1200, 'zinc '.repeat(1000));
+  await awaitIndex(review);
+  const table = await exported(review, 'references.csv');
+  assert.ok(table.length > 5 * MIB);
+  fill('disk', (64 + 3) * MIB); // the reserve, and room for the first rows
+  assert.ok(table.equals(await exported(review, 'references.csv')));
+  fill('disk');
+  assert.ok(table.equals(await exported(review, 'references.csv')));
+});

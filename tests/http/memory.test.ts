@@ -25,7 +25,7 @@ async function untilUsedBelow(daemon: Daemon, bytes: number): Promise<void> {
 
 /** The control socket buffers far less than TCP, so a small response stays unfinished too. */
 async function beginDownload(daemon: Daemon, caller: Caller, path: string): Promise<IncomingMessage> {
-  const headers = { Authorization: `Bearer ${caller.token}`, Prefer: 'end-mark' };
+  const headers = { Authorization: `Bearer ${caller.token}` };
   const [response] = await once(request({ socketPath: daemon.control, path, headers, agent: false }).end(), 'response');
   return response;
 }

@@ -492,6 +492,20 @@ START_TEST(an_export_cut_short_fails_and_leaves_no_file) {
 }
 END_TEST
 
+START_TEST(an_export_that_a_proxy_ends_early_is_known_by_its_length) {
+    SERVE({.status = 200,
+           .type = "text/csv",
+           .headers = "Body-Length: 10\r\n",
+           .manner = STUB_CHUNKED,
+           .body = "a,b\r\n"});
+    ck_assert_int_eq(evd_program_run(&ctl, "export answers --form " FORM " -o new.csv"), 1);
+    ck_assert(evd_program_said(&ctl, "does not have the length that the server stated"));
+    assert_directory_holds("", "");
+    stub_close(&stub);
+    stub_done(&stub);
+}
+END_TEST
+
 START_TEST(an_export_that_was_not_begun_is_asked_for_again) {
     SERVE({.manner = STUB_DROP}, {.status = 429, .headers = AT_ONCE, .body = BUSY("Busy")},
           {.status = 200, .type = "text/csv", .body = "a\r\n"});
@@ -646,7 +660,7 @@ EVD_TEST_MAIN("evidencectl: bad days", a_busy_service_is_asked_again_under_the_s
               an_import_is_undone_and_looked_at_by_its_id, an_import_goes_on_when_its_watching_ends,
               a_run_that_gives_up_half_way_tells_the_key_of_what_it_did, an_export_is_written_whole,
               an_unsealed_cut_and_unknown_omissions_are_announced_but_fail_no_export,
-              an_export_cut_short_fails_and_leaves_no_file, an_export_that_was_not_begun_is_asked_for_again,
-              verify_tells_what_it_finds_in_its_exit_status,
+              an_export_cut_short_fails_and_leaves_no_file, an_export_that_a_proxy_ends_early_is_known_by_its_length,
+              an_export_that_was_not_begun_is_asked_for_again, verify_tells_what_it_finds_in_its_exit_status,
               a_backup_names_the_whole_path_and_is_not_repeated_when_its_answer_is_lost, a_backup_warns_of_erased_data,
               a_draft_is_shown_and_released, a_bar_is_drawn_on_a_terminal_and_cleared_again)

@@ -276,17 +276,16 @@ static const struct evd_command drop = {.name = "Drop",
                                         .makes_project = true,
                                         .derive = touch_derive};
 
-static const struct evd_command script = {.name = "Script",
-                                          .method = EVD_COMMAND_GET,
-                                          .path = "/v1/projects/{project}/script.csv",
-                                          .query = EVD_QUERY(&evd_parameter_state),
-                                          .commit = EVD_COMMIT_READ,
-                                          .makes_project = true,
-                                          .streamed = true,
-                                          .content_type = "text/csv; charset=utf-8",
-                                          .outcomes = EVD_OUTCOMES(EVD_LOCKED),
-                                          .refuse = script_refuse,
-                                          .derive = script_derive};
+#define SCRIPT(title, extension, type)                                                                                 \
+    {                                                                                                                  \
+        .name = (title), .method = EVD_COMMAND_GET, .path = "/v1/projects/{project}/script." extension,                \
+        .query = EVD_QUERY(&evd_parameter_state), .commit = EVD_COMMIT_READ, .makes_project = true, .streamed = true,  \
+        .content_type = (type), .outcomes = EVD_OUTCOMES(EVD_LOCKED, EVD_SIZE_LIMIT_EXCEEDED),                         \
+        .refuse = script_refuse, .derive = script_derive                                                               \
+    }
+
+static const struct evd_command script = SCRIPT("Script", "zip", "application/zip");
+static const struct evd_command table = SCRIPT("Table", "csv", "text/csv; charset=utf-8");
 
 static const struct evd_command import = {.name = "Import",
                                           .method = EVD_COMMAND_POST,
@@ -307,6 +306,6 @@ static const struct evd_command operation = {.name = "Operation",
                                              .refuse = operation_refuse,
                                              .derive = operation_derive};
 
-const struct evd_command *const evd_edge_commands[] = {&echo,  &touch,   &look, &keep,   &show,   &put,
-                                                       &patch, &discard, &drop, &script, &import, &operation};
+const struct evd_command *const evd_edge_commands[] = {&echo,    &touch, &look,   &keep,   &show,      &put,  &patch,
+                                                       &discard, &drop,  &script, &import, &operation, &table};
 const size_t evd_edge_command_count = sizeof evd_edge_commands / sizeof *evd_edge_commands;

@@ -40,7 +40,8 @@ struct evd_store;
 #define EDGE_LOOK   "/v1/projects/" EDGE_P "/members"
 #define EDGE_DRAFT  "/v1/projects/" EDGE_P "/studies/" EDGE_S "/draft"
 #define EDGE_COPY   "/v1/projects/" EDGE_P "/studies/" EDGE_S "/copies/" EDGE_P
-#define EDGE_SCRIPT "/v1/projects/" EDGE_P "/script.csv?state="
+#define EDGE_SCRIPT "/v1/projects/" EDGE_P "/script.zip?state="
+#define EDGE_TABLE  "/v1/projects/" EDGE_P "/script.csv?state=" /* the same as text, which is spooled */
 #define EDGE_IMPORT "/v1/projects/" EDGE_P "/imports"
 #define EDGE_KEEP   "/v1/projects/" EDGE_P "/forms/" EDGE_P "/versions/" EDGE_S
 

@@ -1,7 +1,9 @@
 // Checking that a download is whole. Some proxies end a broken response as if it were complete.
 
-/** The request header that makes the service end a whole response with its size. */
-export const PREFER_END_MARK = { Prefer: 'end-mark' };
+const END_MARK = 'end-mark';
+
+/** The request headers of a download. An archive is sent without a length, so the service must mark its end. */
+export const headersFor = (template: string): Record<string, string> => /(\.zip|\/dump)$/.test(template) ? { Prefer: END_MARK } : {};
 
 const MARK_BYTES = 32;
 const endMark = (size: number) => `\nevidenced-end ${String(size).padStart(16, '0')}\n`;
@@ -14,18 +16,22 @@ export class IncompleteDownload extends Error {
   }
 }
 
-/** The size of a response without an end mark: a range, or one from a service before 0.4.0. Null if it gives none. */
+/**
+ * The size that the response states, or null. Over HTTP/2, Chromium does not compare a body with its Content-Length,
+ * and a proxy that compresses replaces that header. So it counts only for a stored file that has no Body-Length.
+ */
 function declaredSize(headers: Headers): number | null {
+  if (headers.has('body-length')) return Number(headers.get('body-length'));
   const range = /^bytes (\d+)-(\d+)\//.exec(headers.get('content-range') ?? '');
   if (range) return Number(range[2]) - Number(range[1]) + 1;
   const isFile = headers.has('content-disposition') && !headers.has('content-encoding');
   return isFile && headers.has('content-length') ? Number(headers.get('content-length')) : null;
 }
 
-/** The body without its end mark. The stream fails instead of ending if the body is not whole. */
+/** The body without any end mark. The stream fails instead of ending if the body is not whole. */
 export function checkedBody({ headers, body }: Response): ReadableStream<Uint8Array> {
   if (body === null) throw new IncompleteDownload();
-  const isMarked = headers.get('preference-applied') === PREFER_END_MARK.Prefer;
+  const isMarked = headers.get('preference-applied') === END_MARK;
   let tail = new Uint8Array(), size = 0;
   return body.pipeThrough(new TransformStream<Uint8Array, Uint8Array>({
     transform(chunk, output) {

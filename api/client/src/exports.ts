@@ -1,6 +1,6 @@
 // Exports: long answers, piece by piece as they come.
 import { attempt, type Patience } from './attempts.js';
-import { checkedBody, PREFER_END_MARK } from './downloads.js';
+import { checkedBody, headersFor } from './downloads.js';
 import type { OperationOf, PathOf, ProblemOf, RequestOf } from './types.js';
 import { answerOf, lostBy, pathOf, type Exchange, type Sent, type Wire } from './wire.js';
 
@@ -43,7 +43,7 @@ export class Exports {
         return lostBy(cause);
       }
     };
-    const fate = await attempt(this.#wire, { method: 'GET', path: pathOf(template, path, query), headers: PREFER_END_MARK }, patience, begin);
+    const fate = await attempt(this.#wire, { method: 'GET', path: pathOf(template, path, query), headers: headersFor(template) }, patience, begin);
     switch (fate.kind) {
       case 'success': {
         const { headers } = fate.answer, isUnsealed = headers.get('read-consistency') === 'unsealed-cut';

@@ -1,7 +1,7 @@
 // A study's reports and supplements, and matching a folder of them to studies.
 import { attempt, type Fate, type Patience } from './attempts.js';
 import type { CommandOptions, Commands, Result } from './commands.js';
-import { checkedBody, PREFER_END_MARK, wholeBlob } from './downloads.js';
+import { checkedBody, wholeBlob } from './downloads.js';
 import type { ExportResult } from './exports.js';
 import type { ReadResult, Reads } from './reads.js';
 import type { AnyProblem, Schemas } from './types.js';
@@ -82,7 +82,7 @@ export class Files {
       }
     };
     const path = pathOf('/v1/projects/{project}/files/{file}', { project, file });
-    const headers = { ...PREFER_END_MARK, ...(range && { Range: `bytes=${range.start}-${range.end - 1}` }) };
+    const headers = { ...(range && { Range: `bytes=${range.start}-${range.end - 1}` }) };
     const fate = await attempt(this.#wire, { method: 'GET', path, headers }, options, exchange);
     if (fate.kind !== 'success') return failureOf(fate);
     const total = fate.answer.headers.get('content-range')?.split('/')[1];

@@ -11,8 +11,9 @@
  * A chunked request body that exceeds its limit is discarded, and gets 413 when it ends.
  *
  * A streamed response is chunked. At most one piece is held, and the next is requested when the kernel has taken it. A
- * truncated stream lacks its last chunk. For HTTP/1.0 the stream is buffered in the spool and sent with a
- * Content-Length; if it is cut while buffering, `refuse` is called with 503. Never send an endless stream to HTTP/1.0.
+ * truncated stream lacks its last chunk, but some proxies supply one. So a stream can be spooled instead: all pieces
+ * are collected first, and sent with a Content-Length. If it is cut meanwhile, or does not fit, `refuse` is called.
+ * HTTP/1.0 has no chunks, so it gets every stream spooled. Never send an endless stream to HTTP/1.0.
  *
  * An exchange lives in its own arena until its response is sent or its connection breaks. The application may still
  * respond after the client has gone.
@@ -59,6 +60,8 @@ struct evd_http_response {
     const char *content_type; /* NULL with an empty body */
     struct evd_text body;     /* in the exchange's arena or static */
     bool streamed;            /* the body is only the first piece, and is borrowed until `more` or `ended` */
+    bool is_spooled;          /* with `streamed`: nothing is sent before the last piece */
+    bool states_length;       /* repeat a known Content-Length as Body-Length, which a compressing proxy leaves alone */
     uint64_t stream_bytes;    /* if above 0, the whole stream's size, sent as Content-Length */
     uint64_t unsent_bytes;    /* for a 304: the Content-Length that a 200 would have */
     bool close;               /* close the connection after the response */
@@ -154,9 +157,10 @@ struct evd_http_application {
     /* The kernel has taken the streamed body so far. The application must call evd_http_exchange_give or
      * evd_http_exchange_cut. Not called for HEAD. May be NULL if nothing is streamed. */
     void (*more)(void *self, struct evd_http_exchange *exchange);
-    /* Renders the server's own refusals (400, 413, 414, 415, 429, 431, 501, 503, 505, and 507 when there is no room on
-     * the disk for the body) as problem+json; `what` lives as long as the exchange. *ret_answer.status is set and may
-     * be changed; method and path are set only if they could be parsed. */
+    /* Renders the server's own refusals (400, 413, 414, 415, 429, 431, 501, 503, 505, 507 when there is no room on
+     * the disk for a body, and 409 when a response is larger than the spool) as problem+json; `what` lives as long as
+     * the exchange. *ret_answer.status is set and may be changed; method and path are set only if they could be parsed.
+     */
     void (*refuse)(void *self, struct evd_http_exchange *exchange, unsigned status, const char *what,
                    struct evd_http_response *ret_answer);
     /* The exchange has ended: the kernel took the response, or the client left (`sent` is false). For the log line and

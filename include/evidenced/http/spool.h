@@ -49,6 +49,9 @@ enum evd_spool_status evd_spool_take(struct evd_spool *spool, size_t size_bytes,
 /** Releases the body's file and zeroes *spooled. If that is zero already, `spool` may be NULL. */
 void evd_spool_give_back(struct evd_spool *spool, struct evd_spooled *spooled);
 
+/** The limit on the total size. */
+uint64_t evd_spool_most_bytes(const struct evd_spool *spool);
+
 /** The total size of all bodies in the spool. */
 uint64_t evd_spool_held_bytes(struct evd_spool *spool);
 

@@ -1,6 +1,7 @@
 // Caddy before 2.8 ends a broken response as if it were complete.
 import assert from 'node:assert/strict';
-import { execFile, spawnSync } from 'node:child_process';
+import { execFile, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
@@ -69,7 +70,7 @@ test('evidencectl saves a whole download, and nothing of a cut or damaged one', 
     assert.ok(!existsSync(output));
   }
   if (/^v?2\.[0-7]\./.test(caddy.stdout))
-    await assert.rejects(save('export references'), { stderr: /end mark is missing/ });
+    await assert.rejects(save('export review'), { stderr: /end mark is missing/ });
   fault = 'flip';
   await assert.rejects(save(`files download ${file}`), { code: 1, stderr: /SHA-256/ });
 });
@@ -102,4 +103,35 @@ test('the console saves a whole download, and reports a cut or damaged one', { s
   await click(row, 'CSV');
   await sees(page, 'The download was cut short');
   assert.equal(saved, 2);
+
+  fault = 'none';
+  await page.goto(`${proxy.compressingUrl}/app/#/projects/${review.project}/exports?token=${review.admin.token}`);
+  await page.locator('summary', { hasText: 'Project' }).press('Enter');
+  const response = page.waitForResponse(/references\.csv/);
+  assert.equal((await download(page, row, 'CSV')).match(/Study \d+/g)?.length, 400);
+  assert.equal((await response).headers()['content-encoding'], 'gzip');
+  fault = 'cut';
+  await click(row, 'CSV');
+  await sees(page, 'The download was cut short');
+  assert.equal(saved, 3);
+});
+
+test('curl fails if the daemon ends in the middle of a large table', { skip }, async () => {
+  const large = await Review.create(daemon);
+  const studies = Array.from({ length: 500 }, (_, at) => ({ title: `Trial ${at}`, abstract: '-'.repeat(15_000) }));
+  for (let batch = 0; batch < 8; batch++) await large.addStudies(studies); // more than the sockets hold
+  fault = 'none';
+  for (const version of ['--http1.1', '--http2']) {
+    const curl = spawn('curl', [
+      ...['--silent', '--fail', '--noproxy', '*', version, '--cacert', proxy.certificate],
+      ...['--header', `Authorization: Bearer ${large.admin.token}`, `${proxy.url}${large.path}/exports/references.csv`],
+    ]);
+    const closed = once(curl, 'close');
+    await once(curl.stdout, 'readable');
+    await daemon.kill();
+    curl.stdout.on('data', () => {});
+    const [code] = await closed;
+    assert.ok([18, 56, 92].includes(code), `${version}: curl ended with ${code}`); // a short body, or a reset
+    await daemon.restart();
+  }
 });

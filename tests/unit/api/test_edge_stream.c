@@ -10,7 +10,8 @@
 static struct evd_edge_fixture fixture;
 static struct evd_raw_response response, page;
 
-#define GET(script) "GET " EDGE_SCRIPT script " HTTP/1.1\r\n@\r\n"
+#define GET(script)       "GET " EDGE_SCRIPT script " HTTP/1.1\r\n@\r\n"
+#define GET_TABLE(script) "GET " EDGE_TABLE script " HTTP/1.1\r\n@\r\n"
 
 static const char *header(const char *name) {
     const char *value = evd_raw_header(&response, name);
@@ -54,7 +55,7 @@ START_TEST(a_view_comes_in_as_many_pieces_as_it_has_runs_and_is_counted_once) {
     ck_assert(ask(GET("ab-c--de")));
     ck_assert_int_eq(response.status, 200);
     ck_assert_str_eq(response.body, "a;b;c;d;e;");
-    ck_assert_str_eq(header("Content-Type"), "text/csv; charset=utf-8");
+    ck_assert_str_eq(header("Content-Type"), "application/zip");
     ck_assert_str_eq(header("Transfer-Encoding"), "chunked");
     ck_assert_str_eq(header("Cache-Control"), "no-store");
     ck_assert_str_eq(header("Vary"), "Origin");
@@ -82,7 +83,7 @@ START_TEST(a_view_of_one_piece_is_an_ordinary_answer_however_many_runs_it_took) 
         ck_assert_str_eq(response.body, "z;");
         ck_assert_str_eq(header("Content-Length"), "2");
         ck_assert_str_eq(header("Transfer-Encoding"), "");
-        ck_assert_str_eq(header("Content-Type"), "text/csv; charset=utf-8");
+        ck_assert_str_eq(header("Content-Type"), "application/zip");
         ck_assert_uint_eq(strlen(header("ETag")), 34);
     }
     (void)snprintf(request, sizeof request, "GET " EDGE_SCRIPT "-z HTTP/1.1\r\n@If-None-Match: %s\r\n\r\n",
@@ -101,7 +102,7 @@ START_TEST(a_view_of_nothing_says_of_what_kind_it_is) {
     ck_assert_int_eq(response.status, 200);
     ck_assert_str_eq(response.body, "");
     ck_assert_str_eq(header("Content-Length"), "0");
-    ck_assert_str_eq(header("Content-Type"), "text/csv; charset=utf-8");
+    ck_assert_str_eq(header("Content-Type"), "application/zip");
     evd_edge_fixture_close(&fixture);
 }
 END_TEST
@@ -141,7 +142,7 @@ START_TEST(head_of_a_view_in_pieces_runs_no_further_than_its_first_piece) {
     evd_edge_say(&fixture, &client, "HEAD " EDGE_SCRIPT "-abc HTTP/1.1\r\n@\r\n");
     ck_assert(evd_raw_receive(&client, false, &response));
     ck_assert_int_eq(response.status, 200);
-    ck_assert_str_eq(header("Content-Type"), "text/csv; charset=utf-8");
+    ck_assert_str_eq(header("Content-Type"), "application/zip");
     ck_assert(evd_raw_is_closed(&client));
     evd_raw_close(&client);
     ck_assert_uint_eq(evd_edge_script_runs(), 2);
@@ -280,6 +281,41 @@ START_TEST(an_old_client_gets_a_view_in_pieces_where_it_can_be_told_that_somethi
 }
 END_TEST
 
+START_TEST(a_table_is_sent_with_its_length_however_many_pieces_it_has) {
+    evd_edge_fixture_open(&fixture, 2, 16);
+    ck_assert(ask(GET_TABLE("ab-c--de")));
+    ck_assert_str_eq(response.body, "a;b;c;d;e;");
+    ck_assert_str_eq(header("Transfer-Encoding"), "");
+    ck_assert_str_eq(header("Content-Length"), "10");
+    ck_assert_str_eq(header("Body-Length"), "10");
+    ck_assert(ask(GET_TABLE("z")));
+    ck_assert_str_eq(header("Body-Length"), "2");
+    expect_counted("requests_total{command=\"Table\",outcome=\"OK\"}", 2);
+    evd_edge_fixture_close(&fixture);
+}
+END_TEST
+
+START_TEST(a_table_that_is_refused_half_way_is_a_problem) {
+    evd_edge_fixture_open(&fixture, 2, 16);
+    ck_assert(ask(GET_TABLE("ab-!c")));
+    json_decref(evd_edge_expect_problem(&response, 409, "Locked"));
+    ck_assert_str_eq(header("Body-Length"), "");
+    expect_counted("requests_total{command=\"Table\",outcome=\"Locked\"}", 1);
+    evd_edge_fixture_close(&fixture);
+}
+END_TEST
+
+START_TEST(a_table_that_exceeds_the_spool_is_refused_for_good) {
+    _Static_assert(EDGE_LARGE_PIECE > EDGE_SPOOL_BYTES, "one piece is too large");
+    evd_edge_fixture_open(&fixture, 2, 16);
+    ck_assert(ask(GET_TABLE("aLb")));
+    json_decref(evd_edge_expect_problem(&response, 409, "SizeLimitExceeded"));
+    ck_assert_ptr_nonnull(strstr(response.body, "larger than the server's spool"));
+    expect_counted("requests_total{command=\"Table\",outcome=\"SizeLimitExceeded\"}", 1);
+    evd_edge_fixture_close(&fixture);
+}
+END_TEST
+
 EVD_TEST_MAIN("http: edge, views in pieces", a_view_comes_in_as_many_pieces_as_it_has_runs_and_is_counted_once,
               a_view_of_one_piece_is_an_ordinary_answer_however_many_runs_it_took,
               a_view_of_nothing_says_of_what_kind_it_is, a_view_refused_before_its_first_piece_is_a_problem,
@@ -287,4 +323,6 @@ EVD_TEST_MAIN("http: edge, views in pieces", a_view_comes_in_as_many_pieces_as_i
               head_of_a_view_in_pieces_runs_no_further_than_its_first_piece,
               a_view_in_pieces_takes_one_place_in_flight_until_its_last_piece, each_run_has_the_whole_deadline,
               a_view_that_began_is_not_turned_away_by_a_full_queue, a_view_nobody_reads_is_run_no_further_and_ended,
-              an_old_client_gets_a_view_in_pieces_where_it_can_be_told_that_something_is_missing)
+              an_old_client_gets_a_view_in_pieces_where_it_can_be_told_that_something_is_missing,
+              a_table_is_sent_with_its_length_however_many_pieces_it_has, a_table_that_is_refused_half_way_is_a_problem,
+              a_table_that_exceeds_the_spool_is_refused_for_good)

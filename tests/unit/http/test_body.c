@@ -76,7 +76,7 @@ START_TEST(an_http_1_0_stream_that_does_not_fit_the_spool_is_refused) {
     start();
     ck_assert(evd_raw_say(&client, "GET /stream HTTP/1.0\r\n\r\n"));
     evd_app_give(&app, (struct evd_text){piece, sizeof piece}, true);
-    expect(429, "Use HTTP/1.1");
+    expect(409, "Use HTTP/1.1");
     stop();
 }
 END_TEST
