@@ -232,7 +232,7 @@ types:
     members:
       approved: "Published as gold."
       differing: "Need a reconciler."
-      skipped: "Answered by too few reviewers, being worked on, queried, locked, unreadable or in a completed stage."
+      skipped: "Answered by too few reviewers, being worked on, queried, locked, hidden from the requester, unreadable or in a completed stage."
   task_view:
     description: The reconciliation of one study's form.
     members:

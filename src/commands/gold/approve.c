@@ -147,6 +147,14 @@ static struct evd_outcome refuse_requester(const struct evd_membership *requeste
                                                        "unless it allows consensus."));
 }
 
+/* The counts tell whether hidden answers agree. A reconciler approves only what she could finalise by hand. */
+static bool may_compare(const struct evd_membership *requester, const struct evd_study *study,
+                        const struct evd_form *form) {
+    return evd_answers_are_visible(requester, study, form->base.id, EVD_ANY_ANSWERS) &&
+           (evd_authority_has(requester, EVD_CAN_ADMINISTER) ||
+            evd_task_refuse_reviewer(study, form, requester->investigator).code == EVD_OK);
+}
+
 static void batch_read(struct evd_call *call, struct evd_phase_step *step) {
     const struct evd_value form = {.kind = EVD_VALUE_UUID,
                                    .uuid = ((const struct evd_gold_approval *)step->state)->form};
@@ -173,11 +181,8 @@ static void batch_read(struct evd_call *call, struct evd_phase_step *step) {
             !evd_position_counts(evd_study_form_position(workflow, form.uuid, batch->studies[i], evd_call_arena(call)));
         batch->reads[i] = evd_task_read_of(call, workflow, batch->studies[i], form.uuid);
         if (evd_outcome_entry_of(batch->reads[i].outcome.code)->retryable) batch->outcome = batch->reads[i].outcome;
-        /* A reconciler approves only what she could finalise by hand. */
         if (is_unattended(call, &batch->reads[i]) &&
-            (is_admin ||
-             evd_task_refuse_reviewer(batch->studies[i], batch->reads[i].form, step->operation->requested_by).code ==
-                 EVD_OK))
+            may_compare(step->requester, batch->studies[i], batch->reads[i].form))
             prepare(call, step, i);
         /* End the batch early if it is large, or has read further form versions: an attempt may hold only a few. */
         if (batch->answers >= BATCH_ANSWERS || batch->choices[i] != NULL ||
