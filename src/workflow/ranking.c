@@ -2,6 +2,7 @@
 
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/writes.h"
+#include "evidenced/workflow/independence.h"
 
 static bool differs(const struct evd_stage_rules *rules, const struct evd_study *before, const struct evd_study *after,
                     struct evd_arena *arena) {
@@ -38,4 +39,11 @@ bool evd_ranking_is_current(struct evd_call *call, const struct evd_stage_rules 
     const struct evd_ranking_change *const *changes;
     return ranking != NULL && evd_uuid_equal(ranking->fingerprint, evd_ranking_fingerprint(rules)) &&
            evd_ranking_changes_read(call, rules->settings->stage, 1, &changes) == 0;
+}
+
+bool evd_ranking_hides_votes(struct evd_call *call, const struct evd_stage_rules *rules,
+                             const struct evd_ranking *ranking) {
+    if (evd_totals_are_visible(call->membership, EVD_SLOT_PROFILE, rules->settings->profile)) return false;
+    return evd_stage_hides_votes(call, rules) ||
+           (ranking != NULL && ranking->tally->undecided > 0 && !evd_ranking_is_current(call, rules, ranking));
 }

@@ -26,4 +26,11 @@ size_t evd_ranking_changes_read(struct evd_call *call, evd_uuid stage, size_t li
 bool evd_ranking_is_current(struct evd_call *call, const struct evd_stage_rules *rules,
                             const struct evd_ranking *ranking);
 
+/**
+ * May the stored ranking (may be NULL) count votes that are hidden from the caller? One that is not up to date may
+ * still count those on a study that has just left the stage.
+ */
+bool evd_ranking_hides_votes(struct evd_call *call, const struct evd_stage_rules *rules,
+                             const struct evd_ranking *ranking);
+
 #endif

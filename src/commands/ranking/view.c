@@ -2,7 +2,6 @@
 #include "commands/support.h"
 #include "evidenced/domain/screening/stopping.h"
 #include "evidenced/domain/screening/stopping_text.h"
-#include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/outcomes.h"
 #include "evidenced/workflow/ranking.h"
 #include "evidenced/workflow/study_update.h"
@@ -30,8 +29,8 @@ static void ranking_read(struct evd_call *call) {
     if (target.count == 0 && closure != NULL) state->target_permille = closure->target_permille;
     state->is_current =
         !evd_ranking_is_on(state->rules->settings) || evd_ranking_is_current(call, state->rules, state->ranking);
-    state->is_hidden =
-        (evd_ranking_is_on(state->rules->settings) || closure != NULL) && evd_stage_hides_votes(call, state->rules);
+    state->is_hidden = (evd_ranking_is_on(state->rules->settings) || closure != NULL) &&
+                       evd_ranking_hides_votes(call, state->rules, state->ranking);
 }
 
 static struct evd_outcome ranking_refuse(struct evd_call *call) {

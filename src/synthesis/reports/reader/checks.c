@@ -12,6 +12,7 @@
 #include "evidenced/workflow/duplicate_search.h"
 #include "evidenced/workflow/memberships.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/ranking.h"
 #include "evidenced/workflow/study_update.h"
 #include "synthesis/reports/analyses/analyses.h"
 #include "synthesis/reports/analyses/grade.h"
@@ -51,7 +52,7 @@ static void check_stage(struct evd_call *call, struct evd_report_checks *reading
     const struct evd_ranking *ranking;
     EVD_WANT(call, RANKING, id.uuid, &ranking);
     evd_reader_fetch(call);
-    evd_check_closure(&reading->checks, rules, ranking);
+    evd_check_closure(&reading->checks, rules, evd_ranking_hides_votes(call, rules, ranking) ? NULL : ranking);
 }
 
 static void add_pairs(struct evd_call *call, struct evd_report_checks *reading, const struct evd_batch *batch) {
