@@ -183,6 +183,7 @@ void standing_note_version(struct standing *model, struct trial *trial, unsigned
 void standing_note_withdrawal(struct trial *trial, unsigned who) {
     struct reviewer *reviewer = &trial->reviewers[who];
     reviewer->state = WITHDRAWN;
+    reviewer->current.after = 0; /* a successor who begins again does the whole form */
     reviewer->last = (struct extract){0};
     memset(reviewer->by_version, 0, sizeof reviewer->by_version);
     reviewer->is_compared_withdrawn = true;
@@ -194,7 +195,8 @@ static bool lacks_reviewers(const struct standing *model, const struct trial *tr
     unsigned count = 0;
     for (unsigned who = 0; who < PEOPLE; who++) {
         const struct reviewer *reviewer = &trial->reviewers[who];
-        count += (reviewer->state == SAVED || reviewer->state == COMPLETED) && !is_excused(model, trial, who);
+        count += (reviewer->state == SAVED || reviewer->state == COMPLETED) &&
+                 !(standing_is_candidate(model, reviewer) && is_excused(model, trial, who));
     }
     return count < model->chain->target;
 }
@@ -207,13 +209,15 @@ void standing_note_leaving(struct standing *model, unsigned who, unsigned succes
     for (struct trial *trial = model->trials; trial < model->trials + TRIALS; trial++) {
         struct reviewer *leaver = &trial->reviewers[who];
         if (leaver->state != NO_SESSION && !standing_is_candidate(model, leaver)) leaver->state = WITHDRAWN;
+        const bool was_successor = trial->requested == who && trial->requested_after > 0,
+                   lacks_additions = owed[trial - model->trials] != 0 && leaver->state == COMPLETED;
         if (trial->requested == who) trial->requested = NOBODY;
         if (successor == NOBODY || (model->chain->linked >> (trial - model->trials) & 1) != 0 ||
-            owed[trial - model->trials] == 0 || leaver->state != COMPLETED ||
+            !(was_successor || lacks_additions) || trial->requested != NOBODY ||
             trial->reviewers[successor].state != NO_SESSION || !lacks_reviewers(model, trial))
             continue;
         trial->requested = successor;
-        trial->requested_after = leaver->last.sought;
+        if (!was_successor) trial->requested_after = leaver->last.sought;
     }
 }
 
