@@ -40256,7 +40256,8 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Answered by too few reviewers, being worked on, queried, locked, unreadable or in a completed stage.
+          description: Answered by too few reviewers, being worked on, queried, locked, hidden from the requester, unreadable or
+            in a completed stage.
     ApproveUnanimousRequest:
       type: object
       description: Starts a bulk approval.

@@ -72,18 +72,29 @@ check-sim-chain-embedded: $(CHAIN)
 check-sim-chain-mongodb: $(CHAIN) mongodb-tool
 	@CHAIN_SEEDS=2 $(ON_MONGODB) env $(LONG_CHAIN)
 
-MUTATION_SETS = $(addprefix mutate-,sessions conformance workflow chain locks revisions)
+PAIRS_OBJS := $(patsubst %.c,$(O)/%.o,$(sort $(wildcard tests/sim/pairs/*.c)))
+PAIRS      := $(O)/tests/sim/pairs/pairs
+
+.PHONY: check-sim-pairs check-sim-pairs-more
+
+check-sim-pairs: $(PAIRS)
+	@EVIDENCED_TEST_STORE=simulated $(RUN) $(PAIRS)
+
+check-sim-pairs-more: $(PAIRS)
+	@EVIDENCED_TEST_STORE=simulated PAIRS_SEEDS=60 EVIDENCED_TEST_TIMEOUT=1200 $(RUN) $(PAIRS)
+
+MUTATION_SETS = $(addprefix mutate-,sessions conformance workflow chain pairs locks revisions)
 LOCK_TESTS    = $(addprefix $(O)/tests/unit/locks/test_,simulation coordinator)
 MAIN_ARCHIVE  = $(TEST_MAIN:.o=.a)
 MUTATE        = COMPILE='$(CC) -D_GNU_SOURCE -DEVD_TEST=1 -w -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h $(LIBRARY_CFLAGS)' \
                 LINK='$(CC) $(ALL_LDFLAGS)' EVIDENCED_TEST_STORE=simulated \
-                LIBS='$(filter-out %/main.o,$(SIM_OBJS) $(CHAIN_OBJS)) $(SUPPORT_OBJS) $(LIB) $(MAIN_ARCHIVE) $(TEST_LIBS)' \
+                LIBS='$(filter-out %/main.o,$(SIM_OBJS) $(CHAIN_OBJS) $(PAIRS_OBJS)) $(SUPPORT_OBJS) $(LIB) $(MAIN_ARCHIVE) $(TEST_LIBS)' \
                 tests/support/mutate tests/sim/mutations/$(@:mutate-%=%) $(O)/$@
 
 .PHONY: check-mutations mutations-check $(MUTATION_SETS)
 
 check-mutations: $(MUTATION_SETS)
-$(MUTATION_SETS): $(SIM) $(CHAIN) $(MAIN_ARCHIVE)
+$(MUTATION_SETS): $(SIM) $(CHAIN) $(PAIRS) $(MAIN_ARCHIVE)
 
 # The linker takes main from an archive only for a test that has none.
 $(MAIN_ARCHIVE): $(TEST_MAIN)
@@ -101,6 +112,9 @@ mutate-workflow:
 mutate-chain:
 	@$(MUTATE) $(O)/tests/sim/chain/main
 
+mutate-pairs:
+	@CAUGHT='can tell what' $(MUTATE) $(O)/tests/sim/pairs/main
+
 mutate-locks: $(LOCK_TESTS:=.o)
 	@$(MUTATE) $(LOCK_TESTS)
 
@@ -116,7 +130,8 @@ check-sim-store: $(SIM_STORE_TESTS)
 
 $(SIM): $(SIM_OBJS) $(SUPPORT_OBJS) $(LIB)
 $(CHAIN): $(CHAIN_OBJS) $(TEST_MAIN) $(SUPPORT_OBJS) $(LIB)
-$(SIM) $(CHAIN):
+$(PAIRS): $(PAIRS_OBJS) $(filter-out %/main.o,$(CHAIN_OBJS)) $(TEST_MAIN) $(SUPPORT_OBJS) $(LIB)
+$(SIM) $(CHAIN) $(PAIRS):
 	$(link-test)
 
 # Coverage-guided fuzzers: libFuzzer with ASan and UBSan. What a run finds beyond the corpus stays in the build folder.

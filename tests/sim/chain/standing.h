@@ -57,6 +57,13 @@ struct trial {
     } query;
 };
 
+/* An answer that the reviewer enters instead of the one that her step drew. */
+struct slip {
+    bool is_made;
+    unsigned item;
+    int value;
+};
+
 struct standing {
     struct chain *chain;
     unsigned published;
@@ -67,6 +74,7 @@ struct standing {
     struct trial trials[TRIALS];
     evd_uuid stages[1 + MAX_LOADS]; /* the first, and one for each load */
     unsigned stage_count;
+    struct slip slip;
     struct {
         unsigned item; /* 0: there is no analysis yet */
         int events[TRIALS];

@@ -60,6 +60,7 @@ static bool hand_in(struct standing *model, struct target at, struct extract ver
     struct trial *trial = trial_of(model, at);
     const struct reviewer *reviewer = reviewer_of(model, at);
     if (chain->has_left[at.who]) return false;
+    if (model->slip.is_made) version.answers.values[model->slip.item] = model->slip.value;
     json_t *session = read_session(chain, at.who), *request = session_request(chain, session), *arms = NULL;
     if (reviewer->state == NO_SESSION && version.after > 0)
         arms = json_incref(json_object_get(chain_must(chain, &evd_command_get_prerequisites, at.who, NULL), "answers"));
@@ -362,7 +363,6 @@ static void note_approval(struct standing *model, struct target at) {
     }
     const bool is_plain = (open | owed | standing_unsettled(model, trial) | orphaned_choices(model, trial)) == 0 &&
                           trial->query.state == NO_QUERY && trial->requested == NOBODY && !trial->is_retracted &&
-
                           settled == (settled | standing_items(model, model->published));
     CHAIN_EXPECT(chain, !is_plain || !is_task_listed(chain, at.study),
                  "study %u has no difference, and is not approved", at.study);
