@@ -70,8 +70,8 @@ test(
     await sees(tab.getByRole('alertdialog'), 'only signed-in browser');
     await click(tab.getByRole('alertdialog'), 'Sign out');
     await sees(tab, 'Welcome');
-    await visit(ben, 'Studies');
     await sees(ben, 'You were signed out');
+    assert.equal(await ben.getByText('Asthma').count(), 0);
     assert.deepEqual(faults, []);
   },
 );

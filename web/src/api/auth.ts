@@ -1,7 +1,8 @@
 // Signing in: by a cookie from a password or a link, by the OIDC code flow with PKCE, or with a given token. Tokens stay in this tab.
 import { Client, SignIn, SignInRefused } from '@evidenced/client';
 import { ErrorResponse, UserManager, type User } from 'oidc-client-ts';
-import { bodyOf } from './project-api';
+import { setSignedOut } from './access';
+import { bodyOf, Failure } from './project-api';
 import { tabStore } from './storage';
 import { fetchFromNewest } from './upgrade';
 
@@ -23,13 +24,37 @@ export const consoleUrl = location.origin + location.pathname;
 export const baseUrl = new URL('..', consoleUrl).href;
 export const links = new SignIn({ baseUrl });
 
-// Tabs share the cookie, but each has its own token, which would go on working for the previous person.
-const cookieChanges = new BroadcastChannel('evidenced:cookie');
-cookieChanges.onmessage = () => links.expireToken();
-
 let settings: Settings | null = null;
 let provider: UserManager | null = null;
 let renewal: Promise<User | null> | null = null;
+/** The stored token may be another person's. If the reload is declined, waiting commands must not be sent with it. */
+let isTokenReplaced = false;
+
+const markSignedOut = () => setSignedOut(new Failure({ outcome: 'Unauthenticated' }));
+
+// Tabs share the cookie, but each has its own token, which would go on working for the previous person.
+const cookieChanges = new BroadcastChannel('evidenced:cookie');
+cookieChanges.onmessage = () => {
+  links.expireToken();
+  if (!isSignedInByLink()) return;
+  links.token(false).then(
+    () => setSignedOut(null),
+    // A TypeError is a lost connection.
+    (error: unknown) => error instanceof TypeError || markSignedOut(),
+  );
+};
+
+const signOuts = new BroadcastChannel('evidenced:sign-out');
+
+/** Drops this tab's own token when `person` signs out in another tab. */
+export function followSignOuts(person: string): void {
+  signOuts.onmessage = async ({ data }: MessageEvent<string>) => {
+    if (data !== person || isSignedInByLink()) return;
+    tabStore.remove(TOKEN_KEY);
+    await provider?.removeUser();
+    markSignedOut();
+  };
+}
 
 export const hasProvider = (): boolean => provider !== null;
 export const hasLinks = (): boolean => settings?.links ?? false;
@@ -107,7 +132,7 @@ export async function accessToken(renew: boolean): Promise<string> {
   // A refresh token may be single-use, so concurrent requests share one renewal.
   if (provider && user?.refresh_token && (renew || user.expired)) user = await (renewal ??= renewAt(provider));
   const token = provider ? user?.access_token : tabStore.get(TOKEN_KEY);
-  if (!token) throw new Error('You are signed out.');
+  if (!token || isTokenReplaced) throw new Error('You are signed out.');
   return token;
 }
 
@@ -115,6 +140,7 @@ export async function accessToken(renew: boolean): Promise<string> {
 export const providerName = async (): Promise<string | undefined> => (await provider?.getUser())?.profile.name;
 
 export function signInWithToken(token: string): void {
+  isTokenReplaced = true;
   tabStore.set(TOKEN_KEY, token.trim());
   location.reload();
 }
@@ -146,9 +172,11 @@ async function endLinkSession(): Promise<void> {
   cookieChanges.postMessage(null);
 }
 
-export async function signOut(): Promise<void> {
+/** With `person`, her other tabs are signed out too. */
+export async function signOut(person?: string): Promise<void> {
   tabStore.remove(TOKEN_KEY);
   if (hasLinks()) await endLinkSession();
+  if (person) signOuts.postMessage(person);
   if (!isSignedInByLink() && (await provider?.metadataService.getEndSessionEndpoint().catch(() => undefined)))
     return provider?.signoutRedirect();
   await provider?.removeUser();

@@ -1,14 +1,30 @@
 // Reads, through TanStack Query.
 import type { Schemas } from '@evidenced/client';
-import { hashKey, keepPreviousData, QueryClient, useQuery, type Query as CachedQuery } from '@tanstack/preact-query';
+import {
+  hashKey,
+  keepPreviousData,
+  QueryCache,
+  QueryClient,
+  useQuery,
+  type Query as CachedQuery,
+} from '@tanstack/preact-query';
 import { useContext } from 'preact/hooks';
 import { overviewAfterVote, progressAfterVote } from '../rules/todo';
+import { doubtMembership, setSignedOut } from './access';
 import { ProjectContext, useProject } from './context';
+import { problemOf } from './failure';
 import type { Ids, Query, Readable } from './project-api';
 
 export type Loading<T> = { value?: T; error?: unknown; reload: () => Promise<void> };
 
+/** Only the service's own problems count. A proxy's 401 or 404 has no outcome. */
+function noteLostAccess(error: Error, [project]: readonly unknown[]): void {
+  if (problemOf(error, 'Unauthenticated')) setSignedOut(error);
+  else if (problemOf(error, 'NotFound') && typeof project === 'string') doubtMembership(project);
+}
+
 export const queryClient = new QueryClient({
+  queryCache: new QueryCache({ onError: (error, { queryKey }) => noteLostAccess(error, queryKey) }),
   defaultOptions: {
     queries: {
       // The API client retries by itself.
@@ -88,6 +104,9 @@ async function refresh(matches: (key: readonly unknown[]) => boolean): Promise<v
 
 /** Fetches the visible reads again: those of `project`, or else all. Never rejects. */
 export const refreshReads = (project?: string) => refresh(([owner]) => !project || owner === project);
+
+export const forgetReads = (matches: (key: readonly unknown[]) => boolean): void =>
+  queryClient.removeQueries({ predicate: ({ queryKey }) => matches(queryKey) });
 
 /** The key of the overview behind the menu's badges. */
 export const LATEST_OVERVIEW = 'latest overview';

@@ -5,6 +5,7 @@ import { ProjectContext } from '../api/context';
 import { useRedraw, useWindowEvent } from '../ui/hooks';
 import { UpgradeNote } from './upgrade-note';
 import { OutboxEntry } from './outbox-entry';
+import { TypedText } from './typed-text';
 import { UnsentDrafts } from './unsent-drafts';
 import { ErrorNote, Note } from '../ui/layout';
 import { Failure } from '../api/project-api';
@@ -74,6 +75,7 @@ export function Banner() {
           <button onClick={() => forgetUnfinished(page)}>Dismiss</button>
         </Note>
       ))}
+      <TypedText />
       {project && <UnsentDrafts />}
     </div>
   );

@@ -5,7 +5,7 @@ import { render } from 'preact';
 import { useEffect, useErrorBoundary } from 'preact/hooks';
 import { Route, Router, Switch, useLocation, useRoute } from 'wouter-preact';
 import { loadMe } from '../components/account/user';
-import { accessToken, baseUrl, plainClient, resumeSession } from '../api/auth';
+import { accessToken, baseUrl, followSignOuts, plainClient, resumeSession } from '../api/auth';
 import { setChunks, type Chunks } from '../api/chunks';
 import { ProjectShell } from './project';
 import { JoinPage, ProjectsPage } from '../pages/projects/projects';
@@ -13,7 +13,7 @@ import { RecoveryNote } from '../pages/server/recovery-note';
 import { ConfirmAddressPage } from '../pages/sign-in/confirm-address-page';
 import { LinkPage } from '../pages/sign-in/link-page';
 import { SignInPage } from '../pages/sign-in/sign-in-page';
-import { tabStore, workStore } from '../api/storage';
+import { isWorkAtRisk, KEEP_TAB_OPEN, tabStore, workStore } from '../api/storage';
 import { useLoad } from '../ui/hooks';
 import { ErrorNote, Loaded } from '../ui/layout';
 import { useFragmentPath, useFragmentSearch } from '../ui/location';
@@ -28,6 +28,7 @@ import { managing } from './bundles/lazy';
 import { startFirstReads } from './first-reads';
 import { Frame } from './frame';
 import { OLDER_RELEASE, watchForUpgrade } from './upgrade-note';
+import { useSignedOut } from './use-access';
 import { useLeaveGuard } from './use-leave-guard';
 
 const AccountPage = managing('AccountPage');
@@ -35,6 +36,8 @@ const NewProjectPage = managing('NewProjectPage');
 const ServerPage = managing('ServerPage');
 const StartPage = managing('StartPage');
 const TokensCard = managing('TokensCard');
+
+const SIGNED_OUT = 'You were signed out. Sign in again in another tab.';
 
 async function connect(settings: Promise<Response>) {
   if (!(await resumeSession(settings))) return null;
@@ -49,6 +52,7 @@ async function connect(settings: Promise<Response>) {
     own: tabStore,
     fetch: fetchFromNewest,
   });
+  followSignOuts(me.id);
   openOutbox(client);
   migrateVotes(me.id);
   pollOutbox();
@@ -60,6 +64,7 @@ function App({ settings }: { settings: Promise<Response> }) {
     [path] = useLocation(),
     [, signInLink] = useRoute('/sign-in/:secret'),
     [crash] = useErrorBoundary();
+  const signedOut = useSignedOut();
   useLeaveGuard();
   // Not useWindowEvent: a new path renders this component, which would replace the listener before its turn.
   useEffect(() => {
@@ -68,8 +73,10 @@ function App({ settings }: { settings: Promise<Response> }) {
     return () => removeEventListener('hashchange', reload);
   }, [crash]);
   if (signInLink && (session.error || session.value !== undefined))
-    return <LinkPage secret={signInLink.secret} signedInAs={session.value?.me} />;
+    return <LinkPage secret={signInLink.secret} signedInAs={signedOut ? undefined : session.value?.me} />;
   if (session.error || session.value === null) return <SignInPage error={session.error} />;
+  // As text, the note has no button of its own. The page has the ways to sign in.
+  if (signedOut) return <SignInPage error={isWorkAtRisk() ? `${SIGNED_OUT} ${KEEP_TAB_OPEN}` : signedOut.message} />;
 
   return (
     <Loaded from={session}>

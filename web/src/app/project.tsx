@@ -6,14 +6,12 @@ import { ProjectApi } from '../api/project-api';
 import { ProjectContext, projectLink, useProject } from '../api/context';
 import { MENU } from './routes';
 import { Card, Empty, Loaded, Note, Page } from '../ui/layout';
-import { useRead } from '../api/query';
 import { MissingRole } from '../components/members/missing-role';
 import { LinkRequestNote } from '../components/account/link-request-note';
 import { useLinkRequests } from '../components/account/link-requests';
 import { LazyEntries } from '../components/discussion/use-discussion';
 import { reviewing } from './bundles/lazy';
 import { Banner } from './banner';
-import { PROJECT, readProject } from './first-reads';
 import { Menu } from './menu';
 import { listedMenu, type PageProps, type PageRoute, type Place } from './menu-model';
 import { Places } from './places';
@@ -21,6 +19,7 @@ import { JumpTo } from './jump/jump-to';
 import { Icon } from '../ui/icon';
 import { Into } from '../ui/slot';
 import type { User } from '../components/account/user';
+import { useProjectRead } from './use-access';
 import { useMenuCounts } from './use-menu-counts';
 import { useReview } from './use-review';
 
@@ -29,6 +28,16 @@ const NotFound = () => (
     <Card>
       <Empty>
         This page does not exist, or you have no access to it. <a href="#/">Go to your projects</a>
+      </Empty>
+    </Card>
+  </Page>
+);
+
+const AccessEnded = () => (
+  <Page title="No access any more">
+    <Card>
+      <Empty>
+        You are no longer a member of this project, or it was deleted. <a href="#/">Go to your projects</a>
       </Empty>
     </Card>
   </Page>
@@ -102,7 +111,7 @@ function ProjectPages({ isCurrent }: { isCurrent: boolean }) {
 
 export function ProjectShell({ client, account, id }: { client: Client; account: User['me']; id: string }) {
   const api = useMemo(() => new ProjectApi(client, id), [client, id]);
-  const loading = useRead(PROJECT, () => readProject(api), { project: id });
+  const loading = useProjectRead(api);
   // A colleague may have added the stage that a link names, or changed the user's roles.
   const [path] = useLocation();
   const [checkedPath, setCheckedPath] = useState<string>();
@@ -123,7 +132,11 @@ export function ProjectShell({ client, account, id }: { client: Client; account:
     return (
       <main class="narrow">
         {(loading.value === null || Boolean(loading.error)) && <Banner />}
-        <Loaded from={loading}>{() => <Loaded from={requests}>{noAccess}</Loaded>}</Loaded>
+        {loading.isLost ? (
+          <AccessEnded />
+        ) : (
+          <Loaded from={loading}>{() => <Loaded from={requests}>{noAccess}</Loaded>}</Loaded>
+        )}
       </main>
     );
   const { name, origin, roles, stages, memberId, blinding, archived = false } = loading.value;

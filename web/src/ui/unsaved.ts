@@ -18,6 +18,11 @@ const isUnsaved = (field: TextField): boolean =>
 export const hasUnsavedInput = (scope: Element = document.body): boolean =>
   scope.matches('[data-unsaved]') || scope.querySelector('[data-unsaved]') !== null || fieldsOf(scope).some(isUnsaved);
 
+export const unsavedTexts = (): string[] =>
+  fieldsOf(document.body)
+    .filter(isUnsaved)
+    .map(({ value }) => value);
+
 export const markSaved = (form: Element): void => fieldsOf(form).forEach((field) => typedInto.delete(field));
 
 /** The event that a `data-unsaved` element gets, so that it can forget the copy that it keeps for a reload. */

@@ -37,7 +37,7 @@ export function AccountPage(user: User) {
     ].filter(Boolean);
     if (warnings.length > 0 && !(await askToConfirm(`${warnings.join(' ')} Sign out?`, 'Sign out'))) return;
     removeEventListener('beforeunload', askBeforeClosing);
-    await signOut().catch((error: unknown) => {
+    await signOut(user.me.id).catch((error: unknown) => {
       addEventListener('beforeunload', askBeforeClosing);
       throw error;
     });
