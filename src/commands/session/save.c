@@ -11,6 +11,7 @@
  */
 #include "commands/session/answer_set.h"
 #include "commands/session/elements.h"
+#include "commands/session/late_answers.h"
 #include "commands/session/restored.h"
 #include "commands/session/session.h"
 #include "evidenced/commands/table.h"
@@ -126,6 +127,7 @@ struct evd_session_reads *evd_save_read(struct evd_call *call, struct evd_save_o
         state->accepted = evd_accepted_version_read(call, &state->read);
         evd_answer_set_read_earlier_forms(call, answers);
     }
+    state->read.of_late_answers = evd_late_answers_class_read(call, &state->read, options.request);
     return &state->read;
 }
 

@@ -38,9 +38,10 @@ struct evd_session_reads {
     const struct evd_pin_map *base_map;
     const struct evd_form_session_version *base_version;
     const struct evd_definition *definition;
-    struct evd_published_forms readable; /* the other forms on which the author could read a colleague's answers */
-    enum evd_exposure_class by_messages; /* of the author's own new version; otherwise none */
-    const struct evd_stage **stages;     /* the stages that use the form, in the order of its list */
+    struct evd_published_forms readable;     /* the other forms on which the author could read a colleague's answers */
+    enum evd_exposure_class by_messages;     /* of the author's own new version; otherwise none */
+    enum evd_exposure_class of_late_answers; /* of a Save or Complete; otherwise none */
+    const struct evd_stage **stages;         /* the stages that use the form, in the order of its list */
     size_t stage_count;
     const struct evd_form_summary *summary; /* the study's entry for the form, up to date; set with `update` */
     bool has_too_many_sessions;             /* known only if `summary` was recomputed */

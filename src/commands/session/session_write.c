@@ -68,6 +68,9 @@ static void mark_exposure(const struct evd_call *call, const struct evd_session_
                                          : EVD_EXPOSURE_INDEPENDENT;
     if (shares_readable_answers(read)) access = evd_exposure_worse(access, EVD_EXPOSURE_UNKNOWN);
     if (read->by_messages != EVD_NONE_OF_exposure_class) access = evd_exposure_worse(access, read->by_messages);
+    const enum evd_exposure_class late =
+        read->of_late_answers != EVD_NONE_OF_exposure_class ? read->of_late_answers : EVD_EXPOSURE_INDEPENDENT;
+    access = evd_exposure_worse(access, late);
     /* With strict blinding the service knows what it showed, so the client need not say. */
     bool is_declared = !is_own || outcome->exposed->asked != NULL || evd_blinding_is_strict(call->membership);
     version->access = base != NULL && base->access.value == EVD_EXPOSURE_INFORMED ? base->access : evd_name_of(access);
@@ -79,7 +82,9 @@ static void mark_exposure(const struct evd_call *call, const struct evd_session_
         version->counted_seq = base->counted_seq;
         /* Additions are first answers, not corrections. Access to the earlier gold shows nothing of them. */
         bool is_informed = access == EVD_EXPOSURE_INFORMED && answers_additions(read, outcome);
-        version->counted_class = is_informed ? evd_name_of(EVD_EXPOSURE_INFORMED) : base->counted_class;
+        const enum evd_exposure_class added = is_informed ? EVD_EXPOSURE_INFORMED : late;
+        version->counted_class =
+            evd_name_of(evd_exposure_worse((enum evd_exposure_class)base->counted_class.value, added));
     } else if (outcome->kind == EVD_VERSION_COMPLETE) {
         version->counted_seq = version->seq;
         version->counted_class = evd_name_of(evd_version_class(version, 0));
