@@ -228,14 +228,16 @@ size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *pr
     } history = {0}, all = {0};
     struct evd_vote_doubts doubts = {0};
     for (size_t i = 0; i < vote_count; i++) {
-        bool is_first_informed = false;
+        bool is_first_informed = false, is_cancelled = false;
         for (const struct evd_decision *vote = votes[i]; vote != NULL && vote->profile_seq >= profile->counted_from_seq;
              vote = read_decision(call, vote->previous)) {
             struct evd_submission submission = {vote->author, vote->base.stamp, vote};
-            if (!vote->unblinded) EVD_LIST_PUT(arena, history, NULL, &submission);
             EVD_LIST_PUT(arena, all, NULL, &submission);
-            is_first_informed = vote->unblinded;
             doubts.with_token |= vote->with_token;
+            is_cancelled |= vote->cancels; /* and so are the votes that the cancelled one had corrected */
+            if (is_cancelled) continue;
+            if (!vote->unblinded) EVD_LIST_PUT(arena, history, NULL, &submission);
+            is_first_informed = vote->unblinded;
         }
         doubts.is_informed |= is_first_informed;
     }

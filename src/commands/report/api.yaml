@@ -55,6 +55,7 @@ operations:
     summary: Get the agreement in screening
     description: |
       Uses each study's votes as they were when it first had enough. Later corrections, tie-breaks and adjudications do not count.
+      Nor does a vote that was withdrawn before anybody else had voted.
     response: {items: 0, unanimous: 0, percentAgreement: null, fleissKappa: null, pairs: []}
   GetFormAgreement:
     tag: Reports
@@ -64,6 +65,8 @@ operations:
     response: {questions: [{question: blinding, label: Blinding, items: 0, unanimous: 0, percentAgreement: null, fleissKappa: null, pairs: []}]}
 
 members:
+  cancels: "Of a withdrawal: nobody else had voted, so the vote is no rating, and its author can still vote independently."
+  staysRated: "Of a withdrawal: a colleague had voted or written on the study, so the agreement can still count the withdrawn vote."
   retrieval: The full text's retrieval status, if one was recorded.
   sourceType: The kind of source.
   supersedes: The step that this one corrects.

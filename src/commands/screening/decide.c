@@ -2,6 +2,7 @@
  */
 #include "commands/session/session.h"
 #include "evidenced/domain/screening/blinding.h"
+#include "evidenced/domain/screening/cancelled_vote.h"
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/screening/ranking.h"
 #include "evidenced/domain/screening/recheck.h"
@@ -9,6 +10,7 @@
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/placed_id.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/discussion.h"
 #include "evidenced/workflow/study_event.h"
 
@@ -186,6 +188,10 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
         state->decision.exposure = evd_name_of(evd_exposure_worse(
             evd_vote_class(call->membership, update->study, state->decision.profile), state->by_messages));
         state->decision.unblinded = state->decision.exposure.value == EVD_EXPOSURE_INFORMED;
+        const bool cancels = evd_decision_cancels_vote(&state->decision, entry_of(state));
+        /* Release 0.9.0 would go on rating the vote. */
+        state->decision.cancels = cancels && evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS;
+        receipt.stays_rated = state->decision.withdrawn && !cancels;
         evd_step_note_work(update->study, state->decision.profile, call->caller, call->stamp, evd_call_arena(call));
         state->decision.drawn_at =
             evd_ranking_drawn_at(update->study, state->at.rules->profile, call->caller, call->stamp);
@@ -251,6 +257,8 @@ static void withdraw_read(struct evd_call *call) {
         state->decision.profile_seq = own->profile_seq;
     }
     read_decision(call, state);
+    if (entry_of(state)->votes.count == 1) /* only then can they prevent a cancellation */
+        state->by_messages = evd_messages_class_read(call, state->at.update->study, state->decision.profile, NULL);
     if (state->at.rules->form != NULL) read_unneeded_claim(call, state, state->at.rules->form);
 }
 

@@ -32,6 +32,7 @@ struct evd_decision_view *evd_decision_view_of(struct evd_call *call, const stru
                                      .origin = decision->origin,
                                      .overrule_reason = decision->overrule_reason,
                                      .withdrawn = decision->withdrawn,
+                                     .cancels = decision->cancels,
                                      .actor = decision->actor,
                                      .unsure = decision->unsure,
                                      .at = decision->decided_at};

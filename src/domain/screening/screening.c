@@ -223,7 +223,8 @@ bool evd_screening_excluded_by_others(const struct evd_study *study, const struc
 }
 
 bool evd_screening_took_part(const struct evd_profile_summary *entry, evd_uuid reviewer) {
-    return evd_screening_vote(entry, reviewer) != NULL || evd_screening_withdrawal(entry, reviewer) != NULL;
+    const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, reviewer);
+    return evd_screening_vote(entry, reviewer) != NULL || (withdrawal != NULL && !withdrawal->cancels);
 }
 
 bool evd_screening_is_adjudicable(const struct evd_profile_summary *entry) {
@@ -266,7 +267,8 @@ static void add_decision(struct evd_profile_summary *entry, const struct evd_dec
                             .profile_seq = decision->profile_seq,
                             .origin = decision->origin,
                             .unsure = decision->unsure,
-                            .drawn_at = decision->drawn_at};
+                            .drawn_at = decision->drawn_at,
+                            .cancels = decision->cancels};
     if (evd_decision_is_vote(decision)) {
         const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, vote.reviewer),
                               *previous = evd_screening_vote(entry, vote.reviewer);

@@ -17,7 +17,7 @@ enum mark { NO_MARK, INDEPENDENT, UNKNOWN, INFORMED, MARKS };
 /* One member and one stage of one study. */
 struct involvement {
     bool has_asked, has_worked;
-    bool has_handed_in;   /* any vote; or the latest version, unless it is a Save */
+    bool has_handed_in;   /* any vote that was not cancelled; or the latest version, unless it is a Save */
     bool was_privileged;  /* held admin or reconciler after a colleague's first work */
     bool had_open_access; /* could then read an open step without asking */
     bool has_read;        /* the service gave them a colleague's work, or the gold */
@@ -59,5 +59,8 @@ void independence_check_methods(struct independence *model, const struct expecte
 
 /** Run one seed on an empty house. Adds to `marks` how often each was given. */
 void independence_run(struct chain *chain, unsigned marks[MARKS]);
+
+/** The same for the rounds of independence_additions.c, which give only INDEPENDENT and UNKNOWN. */
+void independence_run_additions(struct chain *chain, unsigned marks[MARKS]);
 
 #endif

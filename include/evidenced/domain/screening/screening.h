@@ -17,7 +17,7 @@ const struct evd_vote *evd_screening_vote(const struct evd_profile_summary *entr
 /** The reviewer's withdrawal of their vote, or NULL. A new vote replaces it. */
 const struct evd_vote *evd_screening_withdrawal(const struct evd_profile_summary *entry, evd_uuid reviewer);
 
-/** Has the reviewer a vote or a withdrawn vote? */
+/** Has the reviewer a vote, or a withdrawn one that she did not cancel (cancelled_vote.h)? */
 bool evd_screening_took_part(const struct evd_profile_summary *entry, evd_uuid reviewer);
 
 /** Does the vote count under the profile's publication policy? False for NULL. */

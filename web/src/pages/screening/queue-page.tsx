@@ -88,6 +88,12 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
               <a href={link(stop.path)}>{stop.label}</a>
             </Note>
           )}
+          {current.staysRated && (
+            <Note>
+              Your vote is undone, and no longer decides anything. It can still count in the agreement, because a
+              colleague had already worked on this study.
+            </Note>
+          )}
           {current.unavailable && (
             <Note tone="warn">
               <span class="grow">{current.unavailable}</span>

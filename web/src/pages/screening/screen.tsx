@@ -100,7 +100,7 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
                 </span>
                 <Button
                   disabled={isSending}
-                  confirm="Withdraw your vote? The study will need another."
+                  confirm="Withdraw your vote? The study will need another. If a colleague has voted, yours can still count in the agreement."
                   onClick={() => withdraw(own.id)}
                 >
                   Withdraw my vote

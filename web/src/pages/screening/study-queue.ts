@@ -15,6 +15,8 @@ export type QueuedStudy = {
   initial?: Entered;
   /** Why a vote would be refused, if claiming the study for display failed. */
   unavailable?: string;
+  /** Its vote was undone too late to be no rating. */
+  staysRated?: boolean;
   /** As they were loaded with the record. They are read again if the study is shown a second time. */
   tags?: Schemas['TagView'][];
   claim: Claim | null;
@@ -22,7 +24,7 @@ export type QueuedStudy = {
   turn: Promise<unknown>;
 };
 
-/** `revert` undoes it on the server. */
+/** `revert` undoes it on the server, and resolves to whether a vote stays rated. */
 export type Step = {
   study: QueuedStudy;
   choice: VoteChoice | 'skip' | 'notRetrieved';
@@ -30,7 +32,7 @@ export type Step = {
   hold?: Hold;
   /** The server did not save it. The banner says why. */
   isRefused?: boolean;
-  revert: () => Promise<unknown>;
+  revert: () => Promise<boolean | void>;
 };
 
 const AHEAD = 3;
@@ -82,7 +84,8 @@ export class StudyQueue {
   passNotRetrieved(study: QueuedStudy): void {
     if (study !== this.current) return;
     const request = { status: study.record.retrieval ?? 'sought', baseStatus: 'notRetrieved' } as const;
-    const revert = () => this.api.post('/studies/{study}/retrieval', { study: study.record.id }, request);
+    const revert = async () =>
+      void (await this.api.post('/studies/{study}/retrieval', { study: study.record.id }, request));
     this.steps.push({ study: this.#leave(study), choice: 'notRetrieved', entered: study.initial, revert });
     this.pass();
   }
@@ -102,7 +105,7 @@ export class StudyQueue {
     const step = this.steps.at(-1);
     if (!step) throw new Error('There is nothing to undo. Earlier votes can be changed under My votes.');
     if (step.hold?.isActive) return step.hold.cancel!();
-    await step.revert();
+    if (await step.revert()) step.study = { ...step.study, staysRated: true };
     this.#returnTo(step);
   }
 
@@ -149,10 +152,11 @@ export class StudyQueue {
     this.pass();
   }
 
-  async #withdraw(study: QueuedStudy, vote: ReturnType<typeof castVote>): Promise<void> {
+  async #withdraw(study: QueuedStudy, vote: ReturnType<typeof castVote>): Promise<boolean> {
     const baseDecision = await recallVote(vote);
-    if (baseDecision)
-      await this.api.post('/stages/{stage}/studies/{study}/decision/withdraw', this.#path(study), { baseDecision });
+    if (!baseDecision) return false;
+    const path = '/stages/{stage}/studies/{study}/decision/withdraw';
+    return Boolean((await this.api.post(path, this.#path(study), { baseDecision })).staysRated);
   }
 
   #advance(): void {

@@ -1,0 +1,112 @@
+// A vote that is taken back before anybody else has voted is no rating. Any other stays one.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import type { Caller, Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { Review } from './support/review.js';
+import { body, Screening } from './support/screening.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => (daemon = await Daemon.start()));
+after(() => daemon.done());
+
+/** Ada and Bea screen one study. */
+async function pair({ roles = ['reviewer', 'reconciler'] as Schemas['Role'][], consensus = true } = {}) {
+  const review = await Review.create(daemon);
+  const { admin, path } = review;
+  await body(admin.post(`${path}/blinding`, { blinding: 'strict' }));
+  await body(admin.post(`${path}/disclosures`, { wholeProject: true }));
+  const [ada, bea] = [await review.member(...roles), await review.member(...roles)];
+  await review.addStudies([{ title: 'A trial' }]);
+  const screening = await Screening.add(review, { agreement: { mode: 'dual', consensus } });
+  const study = review.studies[0]!;
+  const own = async (person: Caller) => (await screening.read(person, study)).own!;
+  return {
+    ...{ review, screening, study, ada, bea, own },
+    vote: (person: Caller, decision: string) => body(screening.decide(person, study, decision)),
+    undo: async (person: Caller) => body(screening.withdraw(person, study, (await own(person)).id)),
+    percent: async () => (await body(admin.get(`${path}/profiles/${screening.profile}/agreement`))).percentAgreement,
+    methods: async () => (await admin.get(`${path}/exports/methods.txt`)).text,
+  };
+}
+
+for (const roles of [['reviewer', 'reconciler'], ['reviewer']] as Schemas['Role'][][])
+  test(`a wrong key that a ${roles.join(' and ')} undoes before her colleague votes leaves no trace`, async () => {
+    const { review, ada, bea, own, vote, undo, percent, methods } = await pair({ roles });
+    await vote(bea, 'exclude');
+    assert.equal((await undo(bea)).staysRated, undefined);
+    await verified(review);
+    await vote(ada, 'include');
+    await vote(bea, 'include');
+
+    assert.equal(await percent(), '100.00');
+    assert.equal((await own(bea)).exposureClass, 'independent');
+    assert.match(await methods(), /Where reviewers voted independently \(n = 1\)/);
+    assert.doesNotMatch(await methods(), /changing their vote|could see a colleague/);
+    await verified(review);
+  });
+
+test('a vote that is undone after a colleague’s stays rated, and the receipt is the same whether they agreed', async () => {
+  for (const [first, agreement] of [
+    ['exclude', '0.00'],
+    ['include', '100.00'],
+  ] as const) {
+    const { ada, bea, vote, undo, percent, methods } = await pair();
+    await vote(ada, 'include');
+    await vote(bea, first);
+    assert.equal((await undo(bea)).staysRated, true);
+    await vote(bea, 'include');
+    assert.equal(await percent(), agreement);
+    assert.equal(/changing their vote/.test(await methods()), first === 'exclude');
+  }
+});
+
+test('a cancelled vote does not excuse a later one that met a colleague’s', async () => {
+  const { ada, bea, vote, undo, percent } = await pair();
+  await vote(bea, 'include');
+  await undo(bea);
+  await vote(bea, 'exclude');
+  await vote(ada, 'include');
+  assert.equal((await undo(bea)).staysRated, true);
+  await vote(bea, 'include');
+  assert.equal(await percent(), '0.00');
+});
+
+test('asking to see the votes after a cancelled one makes the next informed', async () => {
+  const { review, screening, ada, bea, vote, undo, percent, methods } = await pair();
+  await vote(bea, 'exclude');
+  await undo(bea);
+  await vote(ada, 'include');
+  await body(bea.post(`${review.path}/disclosures`, { stage: screening.stage }));
+  await vote(bea, 'include');
+  assert.equal(await percent(), null);
+  assert.match(await methods(), /could see a colleague's vote before voting \(n = 1\)/);
+});
+
+test('a colleague’s message prevents cancelling only if the vote has shown it', async () => {
+  for (const isShown of [true, false]) {
+    const { review, screening, study, ada, bea, own, vote, undo } = await pair();
+    const message = { stageId: screening.stage, text: 'This one is in children' };
+    const write = () => body(ada.post(`${review.path}/studies/${study}/discussion`, message));
+    await vote(bea, 'include');
+    if (isShown) await write();
+    assert.equal(Boolean((await undo(bea)).staysRated), isShown);
+    if (!isShown) await write();
+    await vote(bea, 'exclude');
+    assert.equal((await own(bea)).exposureClass, isShown ? 'informed' : 'independent');
+  }
+});
+
+test('a cancelled vote stays hidden, and its author can be the third person who decides', async () => {
+  const { review, screening, study, ada, bea, vote, undo, methods } = await pair({ consensus: false });
+  await vote(bea, 'exclude');
+  await undo(bea);
+  assert.equal((await screening.read(ada, study)).hidden, true);
+  await vote(ada, 'include');
+  await vote(await review.member('reviewer'), 'exclude');
+  await body(screening.adjudicate(bea, (await screening.conflicts())[0]!, 'include'));
+  assert.equal((await screening.read(bea, study)).adjudication!.origin, undefined);
+  assert.match(await methods(), /by a person who had not voted/);
+  await verified(review);
+});
