@@ -6,6 +6,8 @@
 #include "evidenced/runtime/level.h"
 #include "evidenced/workflow/definition.h"
 
+#include <assert.h>
+
 void evd_change_head_read(struct evd_call *call, struct evd_phase_step *step) {
     step->reads = evd_head_read(call, ((const struct evd_definition_change *)step->state)->head);
 }
@@ -93,15 +95,37 @@ bool evd_studies_reevaluate_skipped(struct evd_call *call, struct evd_phase_step
     return step->operation->result->future_studies.count == 0 || evd_studies_reevaluate(call, step);
 }
 
+/* Sets step->reads to an array of the change's head and its other heads. */
+static void heads_read(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_definition_change *change = step->state;
+    struct evd_head **heads = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_head *, 1 + change->other_heads.count);
+    heads[0] = evd_head_read(call, change->head);
+    for (size_t i = 0; i < change->other_heads.count; i++)
+        heads[1 + i] = evd_head_read(call, change->other_heads.items[i]);
+    step->reads = heads;
+}
+
+static bool release_heads(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_definition_change *change = step->state;
+    struct evd_head **heads = step->reads;
+    for (size_t i = 0; i <= change->other_heads.count; i++)
+        if (evd_fence_is_held(heads[i], step->operation)) evd_fence_release(call, heads[i]);
+    return true;
+}
+
 const struct evd_operation_plan evd_plan_reevaluation = {
     .kind = EVD_OPERATION_REEVALUATION,
     .state = &evd_type_definition_change,
-    .phases =
-        EVD_PHASES(EVD_DRAIN(false), {EVD_PHASE_APPLYING, .read = evd_change_head_read, .derive = evd_change_release},
-                   {EVD_PHASE_SWEEPING, .read = evd_studies_sweep_read, .derive = evd_studies_reevaluate}),
+    .phases = EVD_PHASES(EVD_DRAIN(false), {EVD_PHASE_APPLYING, .read = heads_read, .derive = release_heads},
+                         {EVD_PHASE_SWEEPING, .read = evd_studies_sweep_read, .derive = evd_studies_reevaluate}),
 };
 
 const struct evd_operation *evd_reevaluation_begin(struct evd_call *call, evd_uuid head) {
-    struct evd_definition_change change = {.head = head};
+    return evd_reevaluation_begin_for(call, (struct evd_uuids){&head, 1});
+}
+
+const struct evd_operation *evd_reevaluation_begin_for(struct evd_call *call, struct evd_uuids heads) {
+    assert(heads.count > 0);
+    struct evd_definition_change change = {.head = heads.items[0], .other_heads = {heads.items + 1, heads.count - 1}};
     return evd_operation_begin(call, &evd_plan_reevaluation, (struct evd_operation_start){.state = &change});
 }

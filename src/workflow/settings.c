@@ -18,18 +18,23 @@ struct evd_outcome evd_settings_refuse(struct evd_call *call, const struct evd_s
     return evd_ok();
 }
 
-void evd_settings_activate(struct evd_call *call, const struct evd_stage *before, struct evd_text reason,
-                           bool notifies) {
+void evd_settings_switch(struct evd_call *call, const struct evd_stage *before, const struct evd_operation *operation,
+                         struct evd_text reason) {
     struct evd_stage *stage = EVD_CHANGE(call, stage, before);
-    const struct evd_operation *operation = evd_reevaluation_begin(call, stage->base.id);
     stage->settings_seq++;
     stage->fence = evd_fence_new(call, operation);
     EVD_REPLACE_RECORD(call, stage, stage);
     evd_definition_event_write(
         call, &stage->base, EVD_EVENT_SETTINGS_PUBLISHED,
         (struct evd_definition_event){.operation = operation->base.id, .seq = stage->settings_seq, .reason = reason});
+}
+
+void evd_settings_activate(struct evd_call *call, const struct evd_stage *before, struct evd_text reason,
+                           bool notifies) {
+    const struct evd_operation *operation = evd_reevaluation_begin(call, before->base.id);
+    evd_settings_switch(call, before, operation, reason);
     if (notifies)
-        evd_notify_members(call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = stage->base.id},
+        evd_notify_members(call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = before->base.id},
                            EVD_CAN_EXTRACT);
     evd_receipt_of_operation(call, operation);
 }

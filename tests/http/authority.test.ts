@@ -116,7 +116,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reconciler'], ['getChecks', 'getRetractions', 'exportCodebookXlsx', 'exportEffectsXlsx', 'exportLeftOutXlsx', 'exportBiasTableXlsx']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getFormChanges', 'validateAnswers', 'requestChange', 'listChangeRequests', 'getChangeRequest', 'rejectChange']],
   [['admin'], [
-    'editForm', 'previewForm', 'previewProfile', 'reviseFormPolicy', 'reviseProfilePolicy', 'renameProject', 'renameForm', 'renameStage', 'listFences', 'releaseFence',
+    'editForm', 'previewForm', 'previewProfile', 'reviseFormPolicy', 'reviseProfilePolicy', 'renameProject', 'renameForm', 'renameStage', 'setTeamSize', 'listFences', 'releaseFence',
     'listDefinitionEvents', 'publishStageSettings', 'completeStage', 'reopenStage', 'approveChange', 'cancelOperation',
   ]],
   [['reviewer'], ['nextStudy', 'claimStudy', 'advanceQueue', 'renewClaim', 'leaveClaim', 'skipStudy', 'decide', 'withdrawVote', 'completeAndDecide', 'duplicateUnit', 'getPrerequisites']],

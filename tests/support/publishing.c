@@ -49,6 +49,7 @@ static const struct {
     {&evd_command_get_change_request, NULL, 3, false},
     {&evd_command_approve_change, "{}", 21, false},
     {&evd_command_reopen_stage, "{'reason':'R'}", 6, false},
+    {&evd_command_set_team_size, NULL, 21, false},
     {&evd_command_list_definition_events, NULL, 2, false},
     {&evd_command_list_audit_log, NULL, 2, false},
     {&evd_command_get_integrity, NULL, 3, false},
@@ -76,8 +77,10 @@ void publishing_run_all(struct house *house, struct evd_ids ids, void (*budgeted
         struct evd_ids path = ids;
         if (strstr(command->path, "{form}") == NULL) path.form = evd_uuid_nil();
         char *body = command == &evd_command_release_fence ? json_of("{'scopeId':'%s','reason':'R'}", stage)
-                     : script[i].body == NULL              ? NULL
-                                                           : json_of("%s", script[i].body);
+                     : command == &evd_command_set_team_size
+                         ? json_of("{'stages':['%s'],'reviewers':1,'consensus':true}", stage)
+                     : script[i].body == NULL ? NULL
+                                              : json_of("%s", script[i].body);
         if (budgeted != NULL) calls_watch(house);
         struct reply reply = ask_ok(house, command, path, person(0), command_id(80000 + i), body);
         if (budgeted != NULL) {

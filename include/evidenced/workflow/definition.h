@@ -106,6 +106,9 @@ struct evd_outcome evd_chain_refuse_gap(struct evd_call *call, const struct evd_
  */
 const struct evd_operation *evd_reevaluation_begin(struct evd_call *call, evd_uuid head);
 
+/** The same for one or more heads. Several need EVD_LEVEL_SAFE_DEFAULTS: release 0.9.0 would unfence only the first. */
+const struct evd_operation *evd_reevaluation_begin_for(struct evd_call *call, struct evd_uuids heads);
+
 /**
  * Release the study's claims whose reviewer has already saved work there, or would no longer be allowed to save.
  * Returns whether it released any.

@@ -15,9 +15,15 @@ struct evd_outcome evd_settings_refuse(struct evd_call *call, const struct evd_s
                                        int64_t base_version);
 
 /**
- * Switch the stage to its next settings version, which the caller inserts. Fences the stage, begins the re-evaluation
- * of its studies, and makes that operation the receipt. `reason` goes to the audit trail, and may be empty.
- * `notifies` tells the reviewers that their work has changed.
+ * Switch the stage to its next settings version, which the caller inserts, and fence it for `operation`. `reason` goes
+ * to the audit trail, and may be empty.
+ */
+void evd_settings_switch(struct evd_call *call, const struct evd_stage *before, const struct evd_operation *operation,
+                         struct evd_text reason);
+
+/**
+ * The same with a new re-evaluation of the stage's studies, which becomes the receipt. `notifies` tells the reviewers
+ * that their work has changed.
  */
 void evd_settings_activate(struct evd_call *call, const struct evd_stage *before, struct evd_text reason,
                            bool notifies);

@@ -105,6 +105,16 @@ operations:
       As for a form. Votes that do not count are kept, and count again under a more lenient policy.
     request: {publishedVersion: 2, baseGeneration: 1, policy: {completed: keepCounted}}
     response: *reevaluation
+  SetTeamSize:
+    tag: Stages
+    summary: Set who reviews in several stages
+    audit: Changed the team size
+    description: |
+      Changes all the stages, or none. A profile gets a new version with the mode `single` or `dual`, and its draft gets
+      that mode too. A form gets this target, and loses its cap if the target changes. Other stages that share the
+      profile or form change with it. All work is kept, and the operation counts it by the new rule.
+    request: {stages: [3a5c7e90-1b2d-8f46-a8ca-ec0e20426486], reviewers: 2, consensus: true}
+    response: *reevaluation
   RenameProject:
     tag: Projects
     summary: Rename a project
@@ -326,6 +336,12 @@ types:
   rename_request:
     description: "The new name."
     members: {baseName: "The name that the caller saw. `StaleBase` if it has changed."}
+  team_size_request:
+    description: "Who reviews each study."
+    members:
+      stages: "The stages to change; at least one."
+      reviewers: "How many people vote on each study, or extract it."
+      consensus: "They may settle their own differences. Otherwise a third person does."
   revise_policy_request:
     description: "A new policy for one publication."
     members:

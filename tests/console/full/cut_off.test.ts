@@ -115,14 +115,13 @@ story('a new stage arrives with its criteria, and a stale tab does not rename it
   assert.equal((await read(review, `stages/${stage.id}`)).name, 'Theirs');
 });
 
-story('a change of team size that was cut off is listed, and can be repeated', async () => {
+story('a change of team size that was cut off is whole', async () => {
   const { review, screening } = await screened(),
     page = await manage(review, `stages/${screening.stage}`);
   await page.getByLabel('One person').check();
-  await reloadDuring(page, 'Save', /\/draft$/);
+  await reloadDuring(page, 'Save', /\/team-size$/);
   await sees(page, 'Save the stage: not finished');
-  await page.getByLabel('One person').check();
-  await saveStage(page);
+  await page.getByRole('radio', { name: 'One person', checked: true }).waitFor();
 });
 
 story('undoing a link says that earlier links are still to be restored', async () => {

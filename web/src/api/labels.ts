@@ -67,6 +67,7 @@ export const POST_LABELS = {
   '/stages/{stage}/change-requests': 'Request a change',
   '/stages/{stage}/complete': 'Complete a stage',
   '/stages/{stage}/model-runs': null,
+  '/team-size': 'Change the team size',
   '/stages/{stage}/name': 'Rename a stage',
   '/stages/{stage}/ranking/close': 'Close screening',
   '/stages/{stage}/ranking/reopen': 'Reopen screening',

@@ -24,6 +24,7 @@ export const AUDIT_LABELS: Record<string, string | null> = {
   PreviewProfile: null,
   ReviseFormPolicy: 'Changed which earlier forms count',
   ReviseProfilePolicy: 'Changed which earlier votes count',
+  SetTeamSize: 'Changed the team size',
   RenameProject: 'Renamed the project',
   RenameForm: 'Renamed a form',
   RenameStage: 'Renamed a stage',

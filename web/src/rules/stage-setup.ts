@@ -70,6 +70,16 @@ export function settingsOf(changes: Partial<Setup>): Omit<Schemas['StageSettings
 export const isUnconfigured = ({ profileId, requiresInclude, settingsVersion, status, source }: Stage): boolean =>
   Boolean(profileId) && !requiresInclude && settingsVersion === 1 && status === 'Active' && source !== 'external';
 
+/** The stages that need an inclusion by `first`, directly or through others, and can still be changed. */
+export function laterStages(first: Stage, stages: Stage[]): Stage[] {
+  const reached = new Set([first]);
+  for (const { profileId } of reached)
+    for (const stage of stages) if (profileId && stage.requiresInclude === profileId) reached.add(stage);
+  return [...reached].filter(
+    ({ id, status, source }) => id !== first.id && status === 'Active' && source !== 'external',
+  );
+}
+
 export function hasWork({
   screening,
   extraction,

@@ -30,6 +30,30 @@ export function whoReviews(size: TeamSize | null, reviewers: string[], screens: 
   return `Two people ${work}, independently.${reviewers.length < 2 ? ' A second reviewer has yet to join.' : ''}`;
 }
 
+export type SizedStage = { id: string; name: string; size: TeamSize | null };
+
+/**
+ * The later stages that take the size `to` with the first: those that had its size `from`. None drops to one person,
+ * because a team may screen abstracts alone and still want two for the rest.
+ */
+export const stagesThatFollow = (later: SizedStage[], from: TeamSize | null, to: TeamSize | null): SizedStage[] =>
+  from && to && to !== from && to !== 'solo' ? later.filter(({ size }) => size === from) : [];
+
+const namesOf = (stages: SizedStage[]) => new Intl.ListFormat('en-GB').format(stages.map(({ name }) => `“${name}”`));
+
+/** What choosing `size` for the first stage means for the `later` ones. Empty if they all have it already. */
+export function aboutLaterStages(later: SizedStage[], following: SizedStage[], size: TeamSize | null): string {
+  const isOther = (stage: SizedStage) => stage.size && size && (stage.size === 'solo') !== (size === 'solo');
+  const staying = later.filter((stage) => !following.includes(stage) && isOther(stage));
+  const theirs = size === 'solo' ? 'two people' : 'one person';
+  return [
+    following.length > 0 && `This choice also applies to ${namesOf(following)}.`,
+    staying.length > 0 && `${namesOf(staying)} will still be done by ${theirs}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
 /** Undefined for a rule that is none of the three, such as a majority of five. */
 export function teamSizeOf(reviewers: number | undefined, consensus = false): TeamSize | undefined {
   if (reviewers === 1) return 'solo';

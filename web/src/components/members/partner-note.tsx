@@ -32,6 +32,7 @@ export function PartnerNote() {
   }
 
   if (sizes.includes('team') && !hasThird) {
+    const withThird = active.map(({ id }) => id).filter((id) => ofStages.get(id) === 'team');
     const role = partner ? ` ${name} becomes a Resolver, which also opens the results and exports.` : '';
     return (
       <Note tone="warn">
@@ -41,7 +42,7 @@ export function PartnerNote() {
         </span>
         <Button
           confirm={`Either of you can then record what you agree. All work is kept.${role}`}
-          onClick={() => addRole().then(() => allowConsensus(api, active))}
+          onClick={() => addRole().then(() => allowConsensus(api, withThird))}
         >
           Work as a pair
         </Button>

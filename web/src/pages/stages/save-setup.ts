@@ -21,8 +21,8 @@ export async function readSetup(api: ProjectApi, id: string) {
 
 export type Stored = Awaited<ReturnType<typeof readSetup>>;
 
-/** `base` is what the card showed when the edit began. `changes` differ from it. */
-type Saving = { api: ProjectApi; base: Stored; changes: Partial<Setup>; setup: Setup };
+/** `base` is what the card showed when the edit began. `changes` differ from it. `following`: the stages that get its team size. */
+type Saving = { api: ProjectApi; base: Stored; changes: Partial<Setup>; setup: Setup; following: string[] };
 
 /** `save` may return a remark for the user. */
 type Part = { label: string; fields: (keyof Setup)[]; save: (saving: Saving) => Promise<string | void> };
@@ -40,6 +40,9 @@ async function saveSettings({ api, base, changes }: Saving) {
   const baseVersion = (isStale ? base.stage : now).settingsVersion;
   await api.succeeded((await api.post('/stages/{stage}/settings', ids, { baseVersion, ...settingsOf(changes) })).id);
 }
+
+const saveTeam = ({ api, base, setup, following }: Saving) =>
+  resizeTeam(api, [base.stage.id, ...following], setup.size!);
 
 async function saveCapacity({ api, base: { stage }, changes: { cap, importedSuffices } }: Saving) {
   const { capacity } = await api.get('/forms/{form}', { form: stage.formId! });
@@ -69,18 +72,23 @@ const SETTINGS: Part = {
 const PARTS: Part[] = [
   { label: 'The name', fields: ['name'], save: saveName },
   SETTINGS,
-  { label: 'The team', fields: ['size'], save: ({ api, base, setup }) => resizeTeam(api, base.stage, setup.size!) },
+  { label: 'The team', fields: ['size'], save: saveTeam },
   { label: 'The number of extractions', fields: ['cap', 'importedSuffices'], save: saveCapacity },
   { label: 'The pilot or batch', fields: ['opens'], save: openStudies },
 ];
 
 export type Saved = { failures: { part: Part; error: unknown }[]; remarks: string[] };
 
-export async function saveSetup(api: ProjectApi, base: Stored, changes: Partial<Setup>): Promise<Saved> {
+export async function saveSetup(
+  api: ProjectApi,
+  base: Stored,
+  changes: Partial<Setup>,
+  following: string[],
+): Promise<Saved> {
   const saved: Saved = { failures: [], remarks: [] };
   for (const part of PARTS.filter(({ fields }) => fields.some((field) => field in changes))) {
     try {
-      const remark = await part.save({ api, base, changes, setup: { ...base.setup, ...changes } });
+      const remark = await part.save({ api, base, changes, setup: { ...base.setup, ...changes }, following });
       if (remark) saved.remarks.push(remark);
     } catch (error) {
       saved.failures.push({ part, error });

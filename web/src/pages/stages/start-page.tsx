@@ -7,16 +7,19 @@ import { useGet } from '../../api/query';
 import { isUpgradePending, SECOND_VOTES_LEVEL } from '../../api/upgrade';
 import { useLatestOverview } from '../../components/overview/use-overview';
 import { count } from '../../rules/format';
-import { hasStarted, hasWork, isUnconfigured, openBatches, proposedSetup } from '../../rules/stage-setup';
+import { hasStarted, hasWork, isUnconfigured, openBatches, proposedSetup, type Setup } from '../../rules/stage-setup';
+import type { SizedStage } from '../../rules/team-size';
 import { remedyOf } from '../../rules/todo';
 import { useNavigate } from '../../ui/hooks';
 import { Loaded, Note, Page } from '../../ui/layout';
 import type { Stored } from './save-setup';
 import { SetupCard } from './setup-card';
 import { SetupRow } from './setup-row';
-import { useProgress, useSetup, useStoredSetup } from './use-setup';
+import { useLaterStages, useProgress, useSetup, useStoredSetup } from './use-setup';
 
-function StartCard({ stored, progress }: { stored: Stored; progress: Schemas['StageProgress'] }) {
+type Props = { stored: Stored; progress: Schemas['StageProgress']; later: SizedStage[] };
+
+function StartCard({ stored, progress, later }: Props) {
   const { link, hasRole } = useProject();
   const navigate = useNavigate();
   const { stage } = stored;
@@ -24,10 +27,11 @@ function StartCard({ stored, progress }: { stored: Stored; progress: Schemas['St
   // Another lead may have set it up, or Back may lead here.
   const [hasBegun] = useState(!isUnconfigured(stage) || hasStarted(progress) || openBatches(stored.batches).length > 0);
   const criteria = useGet('/profiles/{profile}', { profile: stage.profileId! }).value?.definition?.criteria;
-  const editing = useSetup(stored, ({ size }) => ({
+  const propose = ({ size }: Setup) => ({
     ...proposedSetup(progress.studies, size),
     ...(isUpgradePending(SECOND_VOTES_LEVEL) && { secondVotesFirst: false }),
-  }));
+  });
+  const editing = useSetup(stored, propose, later);
 
   const pairs = useLatestOverview().value?.todo.find(({ kind }) => kind === 'pairs');
 
@@ -67,9 +71,16 @@ function StartCard({ stored, progress }: { stored: Stored; progress: Schemas['St
 
 export function StartScreeningPage({ stage }: { stage: Schemas['StageView'] }) {
   const progress = useProgress(stage.id);
+  const later = useLaterStages(stage);
   return (
     <Loaded from={useStoredSetup(stage.id)}>
-      {(stored) => <Loaded from={progress}>{(counted) => <StartCard stored={stored} progress={counted} />}</Loaded>}
+      {(stored) => (
+        <Loaded from={progress}>
+          {(counted) => (
+            <Loaded from={later}>{(sized) => <StartCard stored={stored} progress={counted} later={sized} />}</Loaded>
+          )}
+        </Loaded>
+      )}
     </Loaded>
   );
 }

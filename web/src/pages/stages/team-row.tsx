@@ -1,11 +1,11 @@
 import { useProject } from '../../api/context';
 import { nameOf, useMembers } from '../../components/members/members';
-import { TEAM_LABELS, whoReviews } from '../../rules/team-size';
+import { aboutLaterStages, TEAM_LABELS, whoReviews } from '../../rules/team-size';
 import { Segments } from '../../ui/segments';
 import { SetupRow } from './setup-row';
 import type { Editing } from './use-setup';
 
-export function TeamRow({ editing: { stored, setup, edit } }: { editing: Editing }) {
+export function TeamRow({ editing: { stored, setup, later, following, edit } }: { editing: Editing }) {
   const { me, link } = useProject();
   const members = useMembers();
   const reviewers = members
@@ -14,6 +14,7 @@ export function TeamRow({ editing: { stored, setup, edit } }: { editing: Editing
   const colleagues = reviewers.filter((id) => id !== me).map((id) => nameOf(id, members));
   const screens = Boolean(stored.stage.profileId);
   const title = screens ? 'Who screens' : 'Who extracts';
+  const aboutLater = aboutLaterStages(later, following, setup.size);
   return (
     <SetupRow
       icon="team"
@@ -22,6 +23,7 @@ export function TeamRow({ editing: { stored, setup, edit } }: { editing: Editing
       about={whoReviews(setup.size, reviewers.includes(me) ? ['You', ...colleagues] : colleagues, screens)}
     >
       <Segments label={title} options={TEAM_LABELS} chosen={setup.size} onChange={(size) => edit({ size })} />
+      {aboutLater && <p role="status">{aboutLater}</p>}
     </SetupRow>
   );
 }
