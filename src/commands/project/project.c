@@ -8,6 +8,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/level.h"
+#include "evidenced/workflow/memberships.h"
 #include "evidenced/workflow/protocol_write.h"
 #include "evidenced/workflow/workload.h"
 
@@ -136,8 +137,7 @@ void evd_member_change_read(struct evd_member_change *state, struct evd_call *ca
         EVD_WANT(call, OWN_PROJECT, evd_own_project_id(evd_member_account(state->before), call->ids.project),
                  &state->own);
     evd_reader_fetch(call);
-    struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
-    evd_reader_scan(call, &scan, &state->members, &state->member_count);
+    state->member_count = evd_memberships_read(call, call->ids.project, &state->members);
 }
 
 struct role_change {
