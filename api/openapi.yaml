@@ -7554,6 +7554,166 @@ paths:
         - InUse
         - Cancelled
         - ValidationFailed
+  /v1/projects/{project}/team-size:
+    post:
+      operationId: setTeamSize
+      tags:
+        - Stages
+      summary: Set who reviews in several stages
+      description: |-
+        Changes all the stages, or none. A profile gets a new version with the mode `single` or `dual`, and its draft gets
+        that mode too. A form gets this target, and loses its cap if the target changes. Other stages that share the
+        profile or form change with it. All work is kept, and the operation counts it by the new rule.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TeamSizeRequest"
+            example:
+              stages:
+                - 3a5c7e90-1b2d-8f46-a8ca-ec0e20426486
+              reviewers: 2
+              consensus: true
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: reevaluation
+                status: running
+                phase: draining
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/PreviewFormConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: SetTeamSize
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - Fenced
+        - OutcomeUnknown
+        - Refused
+        - PublicationInProgress
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - StageCompleted
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/name:
     post:
       operationId: renameProject
@@ -24366,6 +24526,7 @@ paths:
       summary: Get the agreement in screening
       description: |-
         Uses each study's votes as they were when it first had enough. Later corrections, tie-breaks and adjudications do not count.
+        Nor does a vote that was withdrawn before anybody else had voted.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -43983,6 +44144,10 @@ components:
           type: string
           format: uuid
           description: Where the answers are stored when the form's slot was refused.
+        staysRated:
+          type: boolean
+          description: "Of a withdrawal: a colleague had voted or written on the study, so the agreement can still count the
+            withdrawn vote."
     DecisionView:
       type: object
       description: A vote, its withdrawal or an adjudication.
@@ -44078,6 +44243,10 @@ components:
           $ref: "#/components/schemas/ExposureClass"
           description: "Of a vote: whether its author could have seen a colleague's. Absent for adopted votes and those from
             before 0.6.0."
+        cancels:
+          type: boolean
+          description: "Of a withdrawal: nobody else had voted, so the vote is no rating, and its author can still vote
+            independently."
     DecisionViewOrNull:
       type:
         - object
@@ -44175,6 +44344,10 @@ components:
           $ref: "#/components/schemas/ExposureClass"
           description: "Of a vote: whether its author could have seen a colleague's. Absent for adopted votes and those from
             before 0.6.0."
+        cancels:
+          type: boolean
+          description: "Of a withdrawal: nobody else had voted, so the vote is no rating, and its author can still vote
+            independently."
     DefinitionEventKind:
       type: string
       description: "What happened. `forceCompleted`: the stage was completed despite blockers."
@@ -65438,6 +65611,31 @@ components:
         reviewRequested:
           type: boolean
           description: A requested review is outstanding.
+    TeamSizeRequest:
+      type: object
+      description: Who reviews each study.
+      required:
+        - stages
+        - reviewers
+        - consensus
+      properties:
+        stages:
+          type: array
+          maxItems: 64
+          items:
+            type: string
+            format: uuid
+          description: The stages to change; at least one.
+        reviewers:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 2
+          description: How many people vote on each study, or extract it.
+        consensus:
+          type: boolean
+          description: They may settle their own differences. Otherwise a third person does.
+      additionalProperties: false
     TemplateSection:
       type: object
       description: A part of a form, which has its own questions or those of a template.
@@ -66816,6 +67014,10 @@ components:
           format: int64
           minimum: 0
           description: The version whose `recheck` selected this vote. It does not count while that policy is in force.
+        cancels:
+          type: boolean
+          description: "Of a withdrawal: nobody else had voted, so the vote is no rating, and its author can still vote
+            independently."
     WaitingKind:
       type: string
       description: What waits. GetOverview defines each kind.

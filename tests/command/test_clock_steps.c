@@ -383,13 +383,23 @@ static void expect_of_admin(const struct evd_command *command, const char *body,
     expect_outcome(ask(&house, command, ids, house.admin, command_id(key++), body), code);
 }
 
-/* A change of a study reads every stage, to find the study's position in each. */
-START_TEST(a_future_stage_stops_the_other_stages_and_new_studies_but_no_read) {
+static void create_stage(void) {
+    expect_of_admin(&evd_command_create_stage, "{\"name\":\"Unrelated\"}", EVD_OK);
+}
+
+/* A stage gets its pool when somebody first asks for a study in it. */
+static void give_pool_to_other_stage(void) {
+    struct evd_stage_pool pool = {
+        .base = {.id = house.other_stage, .stamp = (evd_stamp)house.clock.wall_ms << EVD_STAMP_COUNTER_BITS}};
+    BEHIND_INSERT(&house, stage_pool, &pool);
+}
+
+static void expect_stopped_by(void (*change_stage)(void)) {
     evd_arena_init(&arena, 16 * EVD_MIB);
     house_open(&house, 0);
     house_furnish(&house, 1, 2);
     house.clock.wall_ms += 3 * HOUR_MS;
-    expect_of_admin(&evd_command_create_stage, "{\"name\":\"Unrelated\"}", EVD_OK);
+    change_stage();
     house.clock.wall_ms -= 3 * HOUR_MS;
     const struct evd_ids ids = {.project = house.project, .stage = house.stage};
     expect_outcome(ask(&house, &evd_command_next_study, ids, person(1), command_id(key++), "{}"), EVD_CLOCK_DRIFT);
@@ -400,6 +410,12 @@ START_TEST(a_future_stage_stops_the_other_stages_and_new_studies_but_no_read) {
     expect_outcome(asked_end(begin_save()), EVD_OK);
     house_close(&house);
     evd_arena_done(&arena);
+}
+
+/* A change of a study reads every stage, to find the study's position in each. */
+START_TEST(a_future_stage_stops_the_other_stages_and_new_studies_but_no_read) {
+    expect_stopped_by(create_stage);
+    expect_stopped_by(give_pool_to_other_stage);
 }
 END_TEST
 
