@@ -1,5 +1,6 @@
 #include "evidenced/workflow/independence.h"
 
+#include "evidenced/domain/forms/late_items.h"
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/stages/visible_totals.h"
@@ -14,6 +15,28 @@ bool evd_stage_hides_votes(struct evd_call *call, const struct evd_stage_rules *
     bool is_complete;
     const struct evd_stage_totals *totals = evd_statistics_read(call, rules, &is_complete);
     return evd_totals_hide_votes(call->membership, is_complete ? totals : NULL, rules);
+}
+
+static const struct evd_form_version *read_version(struct evd_call *call, evd_uuid form, int64_t seq) {
+    const struct evd_form_version *version;
+    EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form, seq), &version);
+    evd_reader_fetch(call);
+    return version;
+}
+
+/*
+ * Could work on this version of the form answer what a reviewer owes? A version that asks for additions also asks for
+ * those of earlier versions that did not.
+ */
+static bool answers_owed_items(struct evd_call *call, evd_uuid form, struct evd_lacked_additions lacked,
+                               int64_t sought_seq, int64_t form_version_seq) {
+    if (evd_additions_are_answered_on(lacked, form_version_seq)) return true;
+    if (!evd_additions_are_owed(lacked) || sought_seq == 0 || form_version_seq <= sought_seq) return false;
+    const struct evd_form_version *own = read_version(call, form, sought_seq),
+                                  *other = read_version(call, form, form_version_seq),
+                                  *asking = read_version(call, form, lacked.seq);
+    return own == NULL || other == NULL || asking == NULL ||
+           evd_late_items_between(own, other, asking, evd_call_arena(call)).count > 0;
 }
 
 bool evd_answers_are_visible_on(struct evd_call *call, const struct evd_study *study, evd_uuid form,
@@ -31,7 +54,8 @@ bool evd_answers_are_visible_to(struct evd_call *call, const struct evd_membersh
     EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, form, viewer->investigator), &own);
     evd_reader_fetch(call);
     return head != NULL && own != NULL &&
-           !evd_additions_are_answered_on(evd_session_lacked_additions(head, own), form_version_seq);
+           !answers_owed_items(call, form, evd_session_lacked_additions(head, own), evd_session_sought_seq(own),
+                               form_version_seq);
 }
 
 struct evd_own_session evd_own_session_read(struct evd_call *call, const struct evd_study *study, evd_uuid form,
@@ -44,11 +68,11 @@ struct evd_own_session evd_own_session_read(struct evd_call *call, const struct 
     const struct evd_session_at own = head == NULL ? ((struct evd_session_at){0}) : evd_session_at(call, head, stamp);
     const struct evd_lacked_additions lacked =
         evd_form_history_lacked(history, stamp, own.sought_seq, call->caller, arena);
-    return (struct evd_own_session){.stamp = stamp,
-                                    .is_unfinished = own.is_unfinished,
-                                    .counts = own.is_completed &&
-                                              evd_form_history_counts(history, stamp, own.form_version_seq, arena),
-                                    .lacks_additions = evd_additions_are_answered_on(lacked, form_version_seq)};
+    return (struct evd_own_session){
+        .stamp = stamp,
+        .is_unfinished = own.is_unfinished,
+        .counts = own.is_completed && evd_form_history_counts(history, stamp, own.form_version_seq, arena),
+        .lacks_additions = answers_owed_items(call, form, lacked, own.sought_seq, form_version_seq)};
 }
 
 bool evd_form_hides_votes(struct evd_call *call, evd_uuid form) {

@@ -7,8 +7,8 @@ import type { Caller, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { start, taskPath } from './support/gold.js';
 import { operate } from './support/merging.js';
-import { settled } from './support/publishing.js';
-import { Review } from './support/review.js';
+import { republish, settled } from './support/publishing.js';
+import { Review, questions } from './support/review.js';
 import { Screening, body } from './support/screening.js';
 
 let daemon: Daemon;
@@ -64,6 +64,25 @@ test('a successor’s exports lack a colleague’s additions until she hands in 
   await operate(review, `members/${ben.id}/release`, { successorId: lead.id });
   await complete(ada, { country: SECRET }, { formVersion: 2, baseVersion: versionId });
   await expectHiddenUntil(review, () => complete(lead, { country: 'Unclear' }, { formVersion: 2 }));
+});
+
+test('a question that was added without asking is hidden once a later version asks for it', async () => {
+  const { review, lead, ada, path, complete } = await team();
+  const own = await complete(lead, { randomised: true });
+  const { versionId, sessionId } = await complete(ada, { randomised: true });
+  const added = (...ids: string[]) => [...questions, ...ids.map((id) => ({ id, label: id, kind: 'text' as const }))];
+  const status = async () => (await lead.get(`${path}/sessions/${sessionId}`)).status;
+  await republish(review, added('country'), { policy: { completed: 'keepCounted' } });
+  const base = { stage: review.stage, draft: null, formVersion: 2, baseVersion: versionId };
+  const upgraded = await body(ada.post(`${review.session()}/upgrade`, base));
+  await complete(ada, { country: SECRET }, { formVersion: 2, baseVersion: upgraded.versionId });
+  assert.equal(await status(), 200);
+
+  await republish(review, added('country', 'city'), { policy: { completed: 'keepCounted', askAdditions: true } });
+  assert.equal(await status(), 409);
+  await expectHiddenUntil(review, () =>
+    complete(lead, { country: 'Unclear' }, { formVersion: 3, baseVersion: own.versionId }),
+  );
 });
 
 test('a third reviewer’s exports lack the first two reviews from the request until she hands in', async () => {
