@@ -50,7 +50,7 @@ story('Two on the start card of a solo project sets the later stages too, in one
     commands.filter((name) => /settings|team-size|draft|publications|consensus/.test(name)),
     ['settings', 'team-size'],
   );
-  const overview: Schemas['Overview'] = await body(admin.get(`${review.path}/overview`));
+  const overview: Schemas['Overview'] = await body(admin.get(`${review.path}/overview?review=true`));
   assert.deepEqual(
     overview.review!.stages.map(({ reviewers, consensus }) => `${reviewers} ${consensus}`),
     ['2 true', '2 true', '2 true'],

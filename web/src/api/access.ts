@@ -1,4 +1,4 @@
-// Whether this tab's person is still signed in, and still a member. A tab that learns otherwise tells the browser's other tabs.
+// Whether this tab's person is still signed in, and still a member.
 
 /** Why nothing of the person's may be shown, or null while she is signed in. */
 let signedOutBy: Error | null = null;
@@ -16,9 +16,3 @@ export const membershipListeners = new Set<(project: string) => void>();
 
 /** A read was not found. That may concern one study, so only the project's own route can say that she is no member. */
 export const doubtMembership = (project: string): void => membershipListeners.forEach((listener) => listener(project));
-
-const lostProjects = new BroadcastChannel('evidenced:lost-project');
-lostProjects.onmessage = ({ data }: MessageEvent<string>) => doubtMembership(data);
-
-/** A hidden tab does not poll. It checks for itself, because it may be another person's. */
-export const announceLostProject = (project: string): void => lostProjects.postMessage(project);

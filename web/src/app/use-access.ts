@@ -1,11 +1,15 @@
 // What takes a project off the screen: its person was signed out, or is no longer a member.
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { announceLostProject, membershipListeners, sessionListeners, whySignedOut } from '../api/access';
+import { doubtMembership, membershipListeners, sessionListeners, whySignedOut } from '../api/access';
 import type { ProjectApi } from '../api/project-api';
 import { forgetReads, useRead } from '../api/query';
 import { useRedraw } from '../ui/hooks';
 import { PROJECT, readProject } from './first-reads';
 import { keepTypedText } from './typed-text';
+
+// A hidden tab does not poll. When told, it checks for itself, because it may be another person's.
+const lostProjects = new BroadcastChannel('evidenced:lost-project');
+lostProjects.onmessage = ({ data }: MessageEvent<string>) => doubtMembership(data);
 
 /** Why the person is signed out, or null. */
 export function useSignedOut(): Error | null {
@@ -44,7 +48,7 @@ export function useProjectRead(api: ProjectApi) {
   useLayoutEffect(() => {
     if (!isLost) return;
     forgetReads(([owner, name]) => owner === project && name !== PROJECT[0]);
-    announceLostProject(project);
+    lostProjects.postMessage(project);
   }, [isLost]);
   return { ...loading, isLost };
 }
