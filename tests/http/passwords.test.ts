@@ -111,10 +111,10 @@ test('joining under a member’s name warns the person and the lead', async (con
   await body(signUp(new Browser(daemon), await invite(), { name: BOB.name }));
   const secret = await invite();
   await body(carol.ask('PUT', '/v1/me', { body: { name } }));
-  assert.equal(await errorOf(carol.post(`${project}/join`, { secret, refuseNamesake: true })), 'namesake');
-  assert.equal(await errorOf(signUp(new Browser(daemon), secret, { name, refuseNamesake: true })), 'namesake');
-  const { investigatorId } = await body(signUp(new Browser(daemon), secret, { name }));
-  await body(carol.post(`${project}/join`, { secret: await invite() }));
+  assert.equal(await errorOf(carol.post(`${project}/join`, { secret })), 'namesake');
+  assert.equal(await errorOf(signUp(new Browser(daemon), secret, { name })), 'namesake');
+  const { investigatorId } = await body(signUp(new Browser(daemon), secret, { name, refuseNamesake: false }));
+  await body(carol.post(`${project}/join`, { secret: await invite(), refuseNamesake: false }));
   const warned = async () =>
     (await body(ada.ask('GET', `${project}/inbox`))).items
       .filter((item: any) => item.namesake)

@@ -39,6 +39,6 @@ export class People {
   }
 
   join(project: string, secret: string, { refuseNamesake, ...options }: Patience & { refuseNamesake?: boolean } = {}) {
-    return this.#commands.send('post', '/v1/projects/{project}/join', { path: { project }, body: { secret, ...(refuseNamesake && { refuseNamesake }) } }, options);
+    return this.#commands.send('post', '/v1/projects/{project}/join', { path: { project }, body: { secret, ...(refuseNamesake !== undefined && { refuseNamesake }) } }, options);
   }
 }

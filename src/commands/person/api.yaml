@@ -242,7 +242,7 @@ types:
     description: The invitation to accept.
     members:
       secret: The secret from the invitation link.
-      refuseNamesake: Fail with the error `namesake` if a member has the same name. Otherwise the administrators get a notice.
+      refuseNamesake: True unless given. It fails with the error `namesake` if a member has the same name, because one person with two accounts would count as two reviewers. With false, the administrators get a notice instead.
   join_receipt:
     description: The project that the caller joined.
     members: {projectId: The project's id., roles: All the caller's roles., awaitsConfirmation: The caller has no access before ConfirmLink., memberId: "The caller's id in this project, if it is not the account's."}
@@ -262,7 +262,7 @@ types:
       signInName: "Unique on the server, ignoring case, accents and spaces."
       password: At least 15 characters. Needs `signInName`.
       retrySecret: A new random (version 4) UUID that makes the request safe to repeat. Keep it as secret as a password.
-      refuseNamesake: Fail with the error `namesake` if a member has the same name. Otherwise the administrators get a notice.
+      refuseNamesake: True unless given. It fails with the error `namesake` if a member has the same name, because one person with two accounts would count as two reviewers. With false, the administrators get a notice instead.
   invitation_preview_request:
     description: An invitation.
     members: {secret: The secret from the invitation link.}

@@ -202,7 +202,8 @@ static struct evd_outcome acceptance_refuse(const struct acceptance *state, stru
 
 static struct evd_outcome accept_refuse(struct evd_call *call) {
     const struct evd_join_request *request = call->request;
-    return acceptance_refuse(call->state, call, request->refuses_namesake);
+    return acceptance_refuse(call->state, call,
+                             request->refuses_namesake || request->refuses_namesake_presence != EVD_GIVEN);
 }
 
 /* Writes the project too, to conflict with changes of members. */
@@ -360,7 +361,8 @@ static void sign_up_read(struct evd_call *call) {
 static struct evd_outcome sign_up_refuse(struct evd_call *call) {
     const struct evd_sign_up_request *request = call->request;
     const struct sign_up *state = call->state;
-    struct evd_outcome outcome = acceptance_refuse(&state->acceptance, call, request->refuses_namesake);
+    struct evd_outcome outcome = acceptance_refuse(
+        &state->acceptance, call, request->refuses_namesake || request->refuses_namesake_presence != EVD_GIVEN);
     if (outcome.code != EVD_OK) return outcome;
     if (!evd_uuid_is_nil(request->retry_secret) && (evd_uuid_version(request->retry_secret) != RANDOM_UUID_VERSION ||
                                                     evd_uuid_equal(request->retry_secret, request->secret)))
