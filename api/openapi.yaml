@@ -2739,7 +2739,7 @@ paths:
       description: |-
         Stores what the preview shows: studies, exclusions, final answers and analyses. The caller becomes administrator and reviewer.
         Nobody sees the project until it is complete. After a failure, the same request with the same key goes on where it stopped.
-        `Malformed` while the preview is not `ready`. A doubt without an answer does not stop it, but leaves its analyses `unconfirmed`.
+        `Malformed` while the preview is not `ready`. The doubts `recipes` and `better` change no number, so they only leave their analyses `unconfirmed`.
 
         A name of more than 360 bytes is shortened, and ends in a code of the whole name, so two names stay two. A study that awaits
         classification or is ongoing is included by its abstract and undecided at full text.
@@ -10418,6 +10418,7 @@ paths:
       description: |-
         Starts an operation that compares the project's studies, at most 400,000. It merges certain pairs without review work
         and queues the other probable ones. `result.duplicates` has the counts. Cancelling keeps the merges made so far.
+        It is `Fenced` while another search runs, such as the one that an import starts.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -10524,7 +10525,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/FindDuplicatesConflict"
+          $ref: "#/components/responses/MergeStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -10541,6 +10542,7 @@ paths:
       x-outcomes:
         - RetryableConflict
         - Locked
+        - Fenced
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
@@ -13388,7 +13390,7 @@ paths:
         If the caller loses the role meanwhile, the import is rolled back.
 
         The same file with the same key is the same operation, and resumes an interrupted one. With a new key it is a new
-        import whose records all match.
+        import whose records all match. If its source and source type are the same too, the PRISMA flow counts them once.
 
         Without identifiers, equal fields suffice for a record from one of this service's exports, and for a study that AddStudies
         or a release before 0.3.0 added. A study that a bulk update has locked is not filled in (`studyLocked`).
@@ -13453,8 +13455,9 @@ paths:
               - update
         - name: findDuplicates
           in: query
-          description: Start a duplicate search together with the last batch, and name it in `duplicateSearchId`. The import first
-            waits for a running search. A dry run starts none.
+          description: True unless given. The import waits for a running duplicate search, and starts one with its last batch,
+            which `duplicateSearchId` names. A dry run starts none. With false, its studies are a finding until a search
+            covers them.
           schema:
             type: boolean
             default: false
@@ -13575,7 +13578,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/FindDuplicatesConflict"
+          $ref: "#/components/responses/CreateImportConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14138,7 +14141,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/FindDuplicatesConflict"
+          $ref: "#/components/responses/CreateImportConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14369,7 +14372,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/FindDuplicatesConflict"
+          $ref: "#/components/responses/CreateImportConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14565,7 +14568,7 @@ paths:
         file of at most 50 MiB. A row finds its study by `studyId`, or else by its identifiers, external id, title, author and year. A stage that is not
         external is `Refused` with the reason `ownership`. For a stage with a screening profile, a file without a decision or answer
         is `ValidationFailed`, unless it holds nothing but studies and their `externalId`. A table of results may be in any layout of
-        docs/api/recipes.md. What it leaves open is `ValidationFailed` with the code `openQuestion`, until it is answered.
+        docs/api/recipes.md. What it leaves open or in doubt is `ValidationFailed` with the code `openQuestion`, until it is answered.
         With `recipes`, the file is a table of results.
 
         | Question | Cell |
@@ -14581,7 +14584,7 @@ paths:
         exclude, no, 0 or irrelevant; maybe or unsure. Undecided, NA and -1 are none. A reason that the profile lacks becomes a
         note. Rayyan's labels become shared tags.
 
-        Two different decisions by one reviewer refuse the file. Different answers are all kept, and the reviewer chooses after the
+        Two different decisions by one reviewer refuse the file, and so does a row that the cutover would refuse as `existingWork` or `hiddenWork`. Different answers are all kept, and the reviewer chooses after the
         cutover. Single options of a multichoice in several rows or columns of one file are joined.
 
         A file without decisions is read by its columns if `column` maps one to a question, or if it has a column for one of a
@@ -14714,7 +14717,7 @@ paths:
               minLength: 1
         - name: askDoubts
           in: query
-          description: Assume no answer about a table of results. Each doubt is refused as `openQuestion` too.
+          description: Has no effect, because every doubt that can change a number is an `openQuestion`. False is refused.
           schema:
             type: boolean
             default: false
@@ -15015,7 +15018,7 @@ paths:
               minLength: 1
         - name: askDoubts
           in: query
-          description: Assume no answer about a table of results. Each doubt is refused as `openQuestion` too.
+          description: Has no effect, because every doubt that can change a number is an `openQuestion`. False is refused.
           schema:
             type: boolean
             default: false
@@ -22232,7 +22235,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/FindDuplicatesConflict"
+          $ref: "#/components/responses/CreateImportConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -45332,7 +45335,7 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Studies that imports added after the latest successful search began. Left out if there are none.
+          description: Studies that imports and batches added after the latest successful search began. Left out if there are none.
         runningSearchId:
           type: string
           format: uuid
@@ -45496,7 +45499,10 @@ components:
           type: string
           maxLength: 500
           x-max-bytes: 500
-          description: The warning as text.
+          description: What that means for the PRISMA flow.
+        countedOnce:
+          type: boolean
+          description: It has the same source, so the two count as one search.
     EditFormRequest:
       type: object
       description: A new draft.
@@ -47686,12 +47692,11 @@ components:
           description: The answer in force, given or read from the file.
         open:
           type: boolean
-          description: Nobody has answered it, and the file does not settle it. Unless it is a doubt, it must be answered before
-            the import.
+          description: Nobody has answered it, and the file does not settle it. It must be answered before the import, unless it
+            is a doubt that changes no number.
         doubt:
           type: boolean
-          description: It is open, but the file can be imported. It is then read by `answer`, and the analyses that it concerns
-            are `unconfirmed`.
+          description: It is open, and the preview reads the file by `answer` meanwhile.
         proposal:
           type: string
           maxLength: 1048576
@@ -50628,7 +50633,7 @@ components:
           description: The name that the request gave the file.
         repeats:
           $ref: "#/components/schemas/EarlierImport"
-          description: A warning, also in a dry run, that the same file was imported before.
+          description: Says, also in a dry run, that the same file was imported before.
     ImportSourceRequest:
       type: object
       description: An import's new source.
@@ -51157,7 +51162,8 @@ components:
           type:
             - boolean
             - "null"
-          description: Fail with the error `namesake` if a member has the same name. Otherwise the administrators get a notice.
+          description: True unless given. It fails with the error `namesake` if a member has the same name, because one person
+            with two accounts would count as two reviewers. With false, the administrators get a notice instead.
       additionalProperties: false
     JointImpact:
       type: object
@@ -54573,7 +54579,7 @@ components:
         duplicateSearchId:
           type: string
           format: uuid
-          description: The search that an import with `findDuplicates` started when it succeeded.
+          description: The search that an import started when it succeeded.
     OperatorLinkRequest:
       type: object
       description: Whom the link is for.
@@ -56864,7 +56870,7 @@ components:
           description: The review's DOI.
         ready:
           type: boolean
-          description: "It can be imported: no question other than a doubt is open, and there is no obstacle."
+          description: "It can be imported: no question that can change a number is open, and there is no obstacle."
         obstacle:
           type: string
           maxLength: 2000
@@ -60456,8 +60462,8 @@ components:
           description: The same load would read it so. Otherwise it is loaded by its columns, unless recipes are sent.
         ready:
           type: boolean
-          description: It is read so, no question other than a doubt is open, and there is no obstacle. A dry run then checks the
-            rows.
+          description: It is read so, no question that can change a number is open, and there is no obstacle. A dry run then
+            checks the rows.
         obstacle:
           type: string
           maxLength: 2000
@@ -62768,7 +62774,8 @@ components:
           type:
             - boolean
             - "null"
-          description: Fail with the error `namesake` if a member has the same name. Otherwise the administrators get a notice.
+          description: True unless given. It fails with the error `namesake` if a member has the same name, because one person
+            with two accounts would count as two reviewers. With false, the administrators get a notice instead.
       additionalProperties: false
     SizeLimitExceeded:
       type: object
@@ -66561,7 +66568,7 @@ components:
               description: The question in words.
             assumed:
               type: string
-              description: "Of a doubt: the answer that is assumed without `askDoubts`. It may be empty."
+              description: "Of a doubt: the answer by which the preview reads the file. It may be empty."
             options:
               type: array
               description: The possible answers.
@@ -68599,6 +68606,60 @@ components:
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
                 LockNotHeld: "#/components/schemas/LockNotHeld"
+    CreateImportConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `StudyBusy`: Somebody is working on the study.
+        - `NotReady`: The stage has unfinished work.
+        - `InUse`: In use.
+        - `Cancelled`: Cancelled.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+        Preference-Applied:
+          $ref: "#/components/headers/PreferenceApplied"
+        Idempotency-Replayed:
+          $ref: "#/components/headers/IdempotencyReplayed"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/StudyBusy"
+              - $ref: "#/components/schemas/NotReady"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/Cancelled"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                StudyBusy: "#/components/schemas/StudyBusy"
+                NotReady: "#/components/schemas/NotReady"
+                InUse: "#/components/schemas/InUse"
+                Cancelled: "#/components/schemas/Cancelled"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     CreateProjectConflict:
       description: |-
         - `RetryableConflict`: Busy.
@@ -68926,60 +68987,6 @@ components:
                 RetryableConflict: "#/components/schemas/RetryableConflict"
                 Refused: "#/components/schemas/Refused"
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-    FindDuplicatesConflict:
-      description: |-
-        - `RetryableConflict`: Busy.
-        - `Locked`: The study is being updated in bulk.
-        - `OutcomeUnknown`: The result is not known yet.
-        - `Refused`: Not allowed.
-        - `SizeLimitExceeded`: Too large.
-        - `CommandDigestMismatch`: The Idempotency-Key was used before.
-        - `StageCompleted`: The stage is completed.
-        - `StudyBusy`: Somebody is working on the study.
-        - `NotReady`: The stage has unfinished work.
-        - `InUse`: In use.
-        - `Cancelled`: Cancelled.
-        - `ValidationFailed`: The content is not valid.
-      headers:
-        X-Request-Id:
-          $ref: "#/components/headers/RequestId"
-        Retry-After:
-          $ref: "#/components/headers/RetryAfter"
-        Preference-Applied:
-          $ref: "#/components/headers/PreferenceApplied"
-        Idempotency-Replayed:
-          $ref: "#/components/headers/IdempotencyReplayed"
-      content:
-        application/problem+json:
-          schema:
-            oneOf:
-              - $ref: "#/components/schemas/RetryableConflict"
-              - $ref: "#/components/schemas/Locked"
-              - $ref: "#/components/schemas/OutcomeUnknown"
-              - $ref: "#/components/schemas/Refused"
-              - $ref: "#/components/schemas/SizeLimitExceeded"
-              - $ref: "#/components/schemas/CommandDigestMismatch"
-              - $ref: "#/components/schemas/StageCompleted"
-              - $ref: "#/components/schemas/StudyBusy"
-              - $ref: "#/components/schemas/NotReady"
-              - $ref: "#/components/schemas/InUse"
-              - $ref: "#/components/schemas/Cancelled"
-              - $ref: "#/components/schemas/ValidationFailed"
-            discriminator:
-              propertyName: outcome
-              mapping:
-                RetryableConflict: "#/components/schemas/RetryableConflict"
-                Locked: "#/components/schemas/Locked"
-                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                Refused: "#/components/schemas/Refused"
-                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                StageCompleted: "#/components/schemas/StageCompleted"
-                StudyBusy: "#/components/schemas/StudyBusy"
-                NotReady: "#/components/schemas/NotReady"
-                InUse: "#/components/schemas/InUse"
-                Cancelled: "#/components/schemas/Cancelled"
-                ValidationFailed: "#/components/schemas/ValidationFailed"
     FixConflict:
       description: |-
         - `StaleBase`: The base version has changed.

@@ -803,7 +803,7 @@ schemas:
         properties:
           id: {type: string, description: What `answer` calls it.}
           text: {type: string, description: The question in words.}
-          assumed: {type: string, description: "Of a doubt: the answer that is assumed without `askDoubts`. It may be empty."}
+          assumed: {type: string, description: "Of a doubt: the answer by which the preview reads the file. It may be empty."}
           options: {type: array, description: The possible answers., items: {$ref: "#/components/schemas/FileOption"}}
       studyId: {type: string, format: uuid, description: "With `heldByAnotherStudy`: which study."}
 

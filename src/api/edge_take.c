@@ -134,7 +134,10 @@ static struct evd_edge_reply *take_argument(struct evd_edge_request *request, co
         if (!parse_value(parameter, texts[i], &argument)) return refuse_value(request, parameter);
     if (parameter->why_not_false != NULL && argument.number == 0)
         return refuse_parameter(request, evd_text_from(parameter->name), evd_text_from(parameter->why_not_false));
-    if (parameter->kind == EVD_PARAMETER_FLAG && argument.number == 0) return NULL;
+    if (parameter->kind == EVD_PARAMETER_FLAG && argument.number == 0) {
+        ret_argument->is_false = true;
+        return NULL;
+    }
     if (parameter->store != NULL) parameter->store(&request->call, &argument);
     *ret_argument = argument;
     return NULL;

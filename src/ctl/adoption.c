@@ -85,12 +85,12 @@ const struct evd_ctl_verb evd_ctl_verb_adoption_load = {
              EVD_CTL_TAKES(RECIPES) | EVD_CTL_TAKES(SAVE_RECIPES),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(TO_STAGE),
     .summary = "Load another tool's decisions and answers into a stage.",
-    .details =
-        "Reads a spreadsheet, or a reference file from a tool such as Rayyan or ASReview, into an external "
-        "stage, all or nothing. For a list from Covidence, give --decision and --reviewer. A row finds its "
-        "study by studyId, identifiers, title, or author and year. A table of results may be in any layout that "
-        "`project import` reads; give what it leaves open with --answer, and its recipes with --recipes. It runs "
-        "as a bulk update, so `bulk-update show`, `cancel` and `undo` apply.",
+    .details = "Reads a spreadsheet, or a reference file from a tool such as Rayyan or ASReview, into an external "
+               "stage, all or nothing. For a list from Covidence, give --decision and --reviewer. A row finds its "
+               "study by studyId, identifiers, title, or author and year. A table of results may be in any layout that "
+               "`project import` reads; what it leaves open or in doubt is listed, and nothing is loaded until "
+               "--answer settles it. Give its recipes with --recipes. It runs "
+               "as a bulk update, so `bulk-update show`, `cancel` and `undo` apply.",
     .run = load,
 };
 

@@ -45,6 +45,7 @@ static const char *import_path(struct evd_ctl *ctl) {
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN)) evd_ctl_query(&path, "dryRun", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_SKIP_REFUSED)) evd_ctl_query(&path, "skipRefused", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_FIND_DUPLICATES)) evd_ctl_query(&path, "findDuplicates", EVD_TEXT("true"));
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_KEEP_DUPLICATES)) evd_ctl_query(&path, "findDuplicates", EVD_TEXT("false"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_HEADER_ROW))
         evd_ctl_query(&path, "headerRow", evd_text_from(evd_ctl_value(ctl, EVD_CTL_OPTION_HEADER_ROW)));
     if (delimiter != NULL) evd_ctl_query(&path, "delimiter", evd_text_from(delimiter));
@@ -74,6 +75,8 @@ static enum evd_ctl_exit run_and_tell(struct evd_ctl *ctl, const struct evd_ctl_
 }
 
 static enum evd_ctl_exit import(struct evd_ctl *ctl) {
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_FIND_DUPLICATES) && evd_ctl_has(ctl, EVD_CTL_OPTION_KEEP_DUPLICATES))
+        return evd_ctl_misuse(ctl, "Give --find-duplicates or --keep-duplicates, not both.");
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_CREATE_IMPORT, NULL, NULL);
     call.path = import_path(ctl);
     call.content_type = type_of(ctl);
@@ -96,13 +99,14 @@ const struct evd_ctl_verb evd_ctl_verb_import = {
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORMAT) | EVD_CTL_TAKES(DELIMITER) |
              EVD_CTL_TAKES(LABEL) | EVD_CTL_TAKES(SOURCE) | EVD_CTL_TAKES(SOURCE_TYPE) | EVD_CTL_TAKES(DRY_RUN) |
              EVD_CTL_TAKES(SKIP_REFUSED) | EVD_CTL_TAKES(MAP) | EVD_CTL_TAKES(ENCODING) | EVD_CTL_TAKES(SHEET) |
-             EVD_CTL_TAKES(HEADER_ROW) | EVD_CTL_TAKES(FIND_DUPLICATES),
+             EVD_CTL_TAKES(HEADER_ROW) | EVD_CTL_TAKES(FIND_DUPLICATES) | EVD_CTL_TAKES(KEEP_DUPLICATES),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Import references from a file.",
     .details = "Reads CSV, TSV, XLSX, RIS, PubMed, EndNote, Web of Science, Ovid, ICTRP XML, CSL-JSON and BibTeX. "
                "Prints the operation's id, how "
                "the file was read, how many records were added, matched or refused, and the first rows that need "
                "attention. A match fills in the study's empty fields. All or nothing, unless --skip-refused is given. "
+               "It then waits for the search for duplicates that the import starts. "
                "FILE - is standard input. A file that is called list, show or undo is ./list, ./show or ./undo.",
     .example = "evidencectl import references.csv --dry-run",
     .run = import,

@@ -202,7 +202,7 @@ static void explain_question(struct evd_ctl *ctl, const json_t *question) {
         if (i >= SHOWN_OPTIONS && !is_proposed && !is_assumed) continue;
         evd_ctl_add(ctl, "%s%s%s%s%s", answer_option(ctl, question, value), strcmp(value, label) == 0 ? "" : "  ",
                     strcmp(value, label) == 0 ? "" : label, is_proposed ? " (proposed)" : "",
-                    is_assumed ? " (assumed without an answer)" : "");
+                    is_assumed ? " (shown above)" : "");
     }
     if (json_array_size(options) > SHOWN_OPTIONS) evd_ctl_add(ctl, "--dry-run --json lists the other choices.");
 }
@@ -219,26 +219,27 @@ static void offer_proposals(struct evd_ctl *ctl, const json_t *questions) {
         evd_ctl_complain(ctl, "To confirm the proposals, add" EVD_TEXT_FMT, EVD_TEXT_ARG(evd_buffer_text(&out)));
 }
 
-/* Returns whether one of them stops the import. */
+/* Returns whether any is open. */
 static bool explain_questions(struct evd_ctl *ctl, const json_t *questions) {
-    bool stops = false;
+    bool is_any = false;
     (void)evd_ctl_flush(ctl);
     for (size_t i = 0; i < json_array_size(questions); i++) {
         const json_t *question = json_array_get(questions, i);
         if (!is_set(question, "open")) continue;
         explain_question(ctl, question);
-        stops |= !is_set(question, "doubt");
+        is_any = true;
     }
     offer_proposals(ctl, questions);
-    return stops;
+    return is_any;
 }
 
 /* Refused unless the file is ready. */
 static enum evd_ctl_exit explain_preview(struct evd_ctl *ctl, const json_t *report) {
-    const bool stops = explain_questions(ctl, json_object_get(report, "questions"));
+    const bool has_questions = explain_questions(ctl, json_object_get(report, "questions"));
     if (!is_set(report, "ready")) {
-        evd_ctl_complain(ctl, "Nothing was imported. %s",
-                         stops ? "Run it again with the answers." : evd_ctl_member(report, "obstacle"));
+        const char *obstacle = evd_ctl_member(report, "obstacle");
+        evd_ctl_complain(ctl, "Nothing was imported. %s%s%s", obstacle, has_questions && obstacle[0] != '\0' ? " " : "",
+                         has_questions ? "Run it again with the answers." : "");
         return EVD_CTL_REFUSED;
     }
     if (number(report, "doubtCount") > 0)
@@ -329,8 +330,8 @@ const struct evd_ctl_verb evd_ctl_verb_project_import = {
         "Reads CSV, TSV, XLSX, RevMan 5 files and RevMan data packages. Prints how the file was read, the totals "
         "of its analyses, and what is not taken. If the file does not say something, such as which arm is the "
         "control, nothing is imported: the exit status is 3, and the questions are listed with the --answer for "
-        "each choice. A doubt, such as whether the studies share a scale, is listed likewise. It does not stop the "
-        "import, but leaves its analyses unconfirmed. --answer kind=KIND and --answer subjects=SUBJECTS state the "
+        "each choice. So is a doubt, such as whether -99 is a number. "
+        "--answer kind=KIND and --answer subjects=SUBJECTS state the "
         "review's kind of question and who "
         "was studied. To correct which columns make a result, write the recipes with --dry-run --save-recipes, edit "
         "them, and give them with --recipes.",

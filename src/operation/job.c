@@ -94,10 +94,13 @@ static enum evd_job_action next_search(const struct evd_scheduled_job *scheduled
 static void take_requests(struct evd_scheduled_job *scheduled) {
     struct evd_catch_up *catch_up = &scheduled->catch_up;
     uint64_t global_changes = evd_activity_global_changes(runtime_of(scheduled));
-    bool has_new_input = scheduled->job->generation != NULL && global_changes != catch_up->global_changes;
+    const int level = evd_runtime_level(runtime_of(scheduled));
+    bool has_new_input = scheduled->job->generation != NULL && (global_changes != catch_up->global_changes ||
+                                                                (catch_up->level != 0 && level != catch_up->level));
     if (catch_up->is_requested || has_new_input) catch_up->due_ms = 0;
     catch_up->is_requested = false;
     catch_up->global_changes = global_changes;
+    catch_up->level = level;
 }
 
 bool evd_job_is_due(struct evd_scheduled_job *scheduled, int64_t at_ms) {

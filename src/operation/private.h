@@ -117,6 +117,7 @@ struct evd_catch_up {
     int64_t due_ms;
     bool is_requested; /* under the driver's mutex */
     uint64_t global_changes;
+    int level; /* of the store, when last seen: a job's generation may depend on it */
     struct evd_catch_up_plan plan;
     bool is_searching; /* for changed projects, beyond `after` */
     enum evd_job_source source;

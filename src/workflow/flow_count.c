@@ -23,6 +23,7 @@ static bool had_happened(const struct evd_flow_walk *walk, int64_t time_ms) {
 static void visit_source(struct evd_flow_walk *walk, const void *record) {
     struct evd_import_source source = *(const struct evd_import_source *)record;
     if (!had_happened(walk, source.at)) source.skipped = 0;
+    if (!had_happened(walk, source.counts_once_since)) source.counts_once_since = 0;
     evd_flow_add_source(walk->tally, &source);
 }
 

@@ -1,6 +1,7 @@
 #include "evidenced/workflow/study_sources.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/flow/repeated_files.h"
 #include "evidenced/domain/references/import_undo.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
@@ -44,7 +45,8 @@ static void add_imports(struct evd_call *call, const struct evd_batch *batch, in
         const struct evd_operation *operation = batch->records[i];
         if (operation->dry_run || operation->requested_at > end_ms) continue;
         const struct evd_undo_state state = evd_undo_state_read(call, operation, undos[i], end_ms);
-        const struct evd_source_import import = copy_of(evd_source_import_of(operation, sources[i], state), kept);
+        struct evd_source_import import = copy_of(evd_source_import_of(operation, sources[i], state), kept);
+        import.counts_once = evd_import_counts_once(operation, sources[i], end_ms);
         evd_buffer_add(items, &import, sizeof import);
     }
 }
@@ -66,6 +68,7 @@ struct evd_source_imports *evd_source_imports_read_at(struct evd_call *call, evd
     imports->items = (struct evd_source_import *)items.bytes;
     imports->count = items.size_bytes / sizeof none;
     imports->cut = cut;
+    evd_source_imports_mark_repeats(imports->items, imports->count, kept);
     evd_uuid_map_init(&imports->by_id, kept, imports->count);
     for (size_t i = 1; i < imports->count; i++)
         evd_uuid_map_put(&imports->by_id, imports->items[i].id, &imports->items[i]);

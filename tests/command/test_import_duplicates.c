@@ -29,7 +29,7 @@ static void end(size_t imported_studies) {
 }
 
 static evd_uuid import_and_search(const char *csv) {
-    return imports_begin(&imports, next_id++, &(struct import_file){.content = csv, .flag = "findDuplicates"});
+    return imports_begin(&imports, next_id++, &(struct import_file){.content = csv, .finds_duplicates = true});
 }
 
 static evd_uuid search_of(evd_uuid import) {

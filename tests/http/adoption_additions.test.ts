@@ -815,8 +815,8 @@ test('a file adds to a form only once the upgrade is activated', async (context)
   assert.match(refusals![0]!.message, /once the server's upgrade is activated/);
 });
 
-test('the preview refuses a decision of a reviewer who has voted here, and a load leaves it to the cutover', async () => {
-  const review = await Review.ready(daemon, 2);
+test('a load refuses a decision of a reviewer who has voted here, and the cutover one who has voted since', async () => {
+  const review = await Review.ready(daemon, 3);
   const screening = await Screening.add(review, { agreement: { mode: 'dual' } });
   const ada = await review.member('reviewer');
   await body(screening.decide(ada, review.studies[0]!, 'include'));
@@ -824,14 +824,16 @@ test('the preview refuses a decision of a reviewer who has voted here, and a loa
   const external = new External(review, (await body(review.admin.post(`${review.path}/stages`, stage))).id);
   await idle(review);
   const lines = ['title,decision', 'Study 0,no', 'Study 1,no'];
-  const { refusals } = await external.load(lines, `reviewer=${ada.id}`, 'dryRun=true');
-  assert.deepEqual(
-    refusals!.map(({ row, code }) => [row, code]),
-    [[2, 'existingWork']],
-  );
-  const { changed, omissions } = await external.load(lines, `reviewer=${ada.id}`);
-  assert.deepEqual([changed, omissions!.map(({ firstRow }) => firstRow)], [2, [2]]);
+  for (const dryRun of [true, false]) {
+    const { refusals } = await external.load(lines, `reviewer=${ada.id}`, `dryRun=${dryRun}`);
+    assert.deepEqual(
+      refusals!.map(({ row, code }) => [row, code]),
+      [[2, 'existingWork']],
+    );
+  }
+  await external.load(['title,decision', 'Study 1,no', 'Study 2,no'], `reviewer=${ada.id}`);
+  await body(screening.decide(ada, review.studies[1]!, 'include'));
   assert.equal((await external.adopt()).problems![0]!.code, 'existingWork');
-  await external.load(['title,decision', 'Study 0,<clear>'], `reviewer=${ada.id}`);
+  await external.load(['title,decision', 'Study 1,<clear>'], `reviewer=${ada.id}`);
   assert.equal((await external.adopt()).decisions, 1);
 });

@@ -39,10 +39,12 @@ test('a right and a wrong guess are refused alike, until the lead has handed in 
   assert.deepEqual(await guesses(), [undefined, 'existingWork']);
 });
 
-test('a real load keeps the row, and the cutover waits until the lead has asked to see the work', async () => {
+test('a real load is refused too, and so is the cutover if the work was saved since', async () => {
   const { review, admin, ben, external, load } = await setUp();
-  const { changed, omissions } = await load(ben, 'dose', '5');
-  assert.deepEqual([changed, /hidden from you/.test(omissions![0]!.what)], [1, true]);
+  assert.equal((await load(ben, 'dose', '5')).refusals![0]!.code, 'hiddenWork');
+  const cleo = await review.member('reviewer');
+  assert.equal((await load(cleo, 'dose', '5')).changed, 1);
+  await body(cleo.post(`${review.session()}/save`, review.body({ randomised: true })));
   const { status, problems } = await external.adopt();
   assert.deepEqual([status, problems!.map(({ code }) => code)], ['refused', ['hiddenWork']]);
   await body(admin.post(`${review.path}/disclosures`, { stage: review.stage }));
@@ -62,11 +64,14 @@ test('a blinded administrator does not learn what a colleague’s load found', a
   const { review, admin, ben, external, load } = await setUp();
   const dee = await review.member('admin');
   await body(admin.post(`${review.path}/disclosures`, { wholeProject: true }));
-  const [tried, loaded] = [await load(ben, 'participants', '41', 'dryRun=true'), await load(ben, 'participants', '41')];
+  const tried = await load(ben, 'participants', '41', 'dryRun=true');
+  const refused = await load(ben, 'participants', '41');
+  assert.equal(refused.refusals![0]!.code, 'existingWork');
+  const loaded = await load(ben, 'dose', '5');
   const adoption = await external.adopt();
-  assert.deepEqual([loaded.omissions!.length, adoption.problems![0]!.code], [1, 'existingWork']);
   const seen = async ({ id }: { id: string }) => (await dee.get(`${review.path}/operations/${id}`)).json;
-  assert.equal((await seen(tried)).reason, 'blinded');
+  assert.deepEqual([(await seen(tried)).reason, (await seen(refused)).reason], ['blinded', 'blinded']);
+  assert.equal((await dee.get(`${review.path}/bulk-updates/${refused.id}/rows`)).json.reason, 'blinded');
   const { changed, omissions } = (await seen(loaded)).result.bulkUpdate;
   assert.deepEqual([changed, omissions, (await seen(adoption)).result.adoption], [1, undefined, undefined]);
 });

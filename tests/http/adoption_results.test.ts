@@ -31,7 +31,8 @@ const LONG = [
   'Berg 2019,Drug,Death,1 year,7,120,None',
   ',Usual care,,,12,118,',
 ];
-const ANSWERS = ['answer=control=Usual care', 'answer=direction=lower', 'answer=design=parallel'];
+const DESCRIBED = 'answer=differences=describe';
+const ANSWERS = [DESCRIBED, 'answer=control=Usual care', 'answer=direction=lower', 'answer=design=parallel'];
 const NESTED = 'Study,design,arm,control,outcome,format,time,result,resultArm,events,participants';
 
 /** No choice of the template keeps the option `without`. */
@@ -63,7 +64,10 @@ async function columnsOf(review: Review, name: string, ...columns: string[]): Pr
 
 test('a row for each arm is loaded once its questions are answered', async () => {
   const { review, ada, external, load } = await setUp();
-  const refused = await review.admin.finish(external.loadPath(`reviewer=${ada.id}`), fileOf(LONG.join('\n')));
+  const refused = await review.admin.finish(
+    external.loadPath(`reviewer=${ada.id}`, DESCRIBED),
+    fileOf(LONG.join('\n')),
+  );
   const errors: Schemas['ValidationError'][] = refused.json.errors;
   assert.deepEqual(
     errors.map(({ code, asks }) => `${code} ${asks!.id}`),
@@ -83,26 +87,10 @@ test('a row for each arm is loaded once its questions are answered', async () =>
   await verified(review);
 });
 
-test('a doubt is listed with what was assumed, until it is answered', async () => {
-  const { load } = await setUp();
-  const file = ['Study,Outcome,Cases,N', 'Lund 2020,Pain,1,20', 'Berg 2019,Pain.,2,20'];
-  const { changed, omissions } = await load(file, ...ANSWERS, 'dryRun=true');
-  const what = 'Are “Pain” and “Pain.” one outcome? Assumed: Two outcomes (question spelling:Pain.)';
-  const gaps = {
-    what:
-      "Rows that complete a reviewer's form but leave a question unanswered. It counts as not reported, " +
-      'unless a later row or file answers it before you finish',
-    count: 2,
-    firstRow: 2,
-  };
-  assert.deepEqual([changed, omissions], [2, [{ what, count: 1, firstRow: 0 }, gaps]]);
-  assert.deepEqual((await load(file, ...ANSWERS, 'answer=spelling=same')).omissions, [gaps]);
-});
-
-test('askDoubts refuses a load until its doubts are answered', async () => {
+test('a load is refused until its doubts are answered', async () => {
   const { review, ada, external, load } = await setUp();
   const file = ['Study,Outcome,Cases,N', 'Lund 2020,Pain,1,20', 'Berg 2019,Pain.,2,20'];
-  const path = external.loadPath(`reviewer=${ada.id}`, ...ANSWERS, 'askDoubts=true');
+  const path = external.loadPath(`reviewer=${ada.id}`, ...ANSWERS);
   const errors: Schemas['ValidationError'][] = (await review.admin.finish(path, fileOf(file.join('\n')))).json.errors;
   assert.deepEqual(
     errors.map(({ code, asks }) => [code, asks!.id, asks!.assumed]),
@@ -112,9 +100,9 @@ test('askDoubts refuses a load until its doubts are answered', async () => {
 });
 
 test('rows whose labels differ after the year are loaded as one study if the lead says so', async () => {
-  const { review, external, load } = await setUp();
+  const { review, ada, external, load } = await setUp();
   const file = ['Study,Outcome,Cases,N', 'Lund 2020 left,Pain,1,20', 'Lund 2020 right,Pain,2,20'];
-  assert.match((await load(file, ...ANSWERS, 'dryRun=true')).omissions![0]!.what, /question suffixes/);
+  assert.deepEqual(await external.questions(file, `reviewer=${ada.id}`, ...ANSWERS), ['suffixes']);
   assert.equal((await load(file, ...ANSWERS, 'answer=suffixes=same')).changed, 1);
   await external.adopt();
   await approve(review);

@@ -325,7 +325,7 @@ test('screening is checked without showing a blinded caller any vote', async () 
     await body(fullText.decide(person, sure, 'include', { unsure: person === ada }));
     await body(fullText.decide(person, split, person === ada ? 'include' : 'exclude'));
   }
-  await importCsv(review, 'pmid,title,keywords\n4,sure,Retracted Publication\n', '?source=PubMed');
+  await importCsv(review, 'pmid,title,keywords\n4,sure,Retracted Publication\n', '?source=PubMed&findDuplicates=false');
   assert.deepEqual(await open(review), [
     'retracted sure',
     'onlyMaybes maybe',
@@ -447,6 +447,7 @@ test('numbers are compared with their quotes, and left-out results are findings,
       ...Array(21).fill('unknownQuotedFile 1 1'),
       ...Array(19).fill('likelySlip 1 1'),
       'flowMismatch 130 100',
+      'duplicatesNotSearched 0 0',
       'undecided 130 100',
       'noGold 109 100',
       'leftOut 1 1',

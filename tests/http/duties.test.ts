@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { External } from './support/adoption.js';
-import { undoUpdate } from './support/bulk.js';
 import type { Caller, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { approve, choose, reconcile, start, taskPath } from './support/gold.js';
@@ -668,9 +667,7 @@ test('a file adds to a form that has removed items, but not for a successor', as
   const external = await External.ofForm(review);
   const load = (person: Caller) =>
     external.load(['studyId,funded', `${review.studies[0]},yes`], `reviewer=${person.id}`);
-  const { id } = await load(dee);
-  assert.match(JSON.stringify(await external.adopt()), /cannot answer for a successor/);
-  await undoUpdate(review, id);
+  assert.match((await load(dee)).refusals![0]!.message!, /cannot answer for a successor/);
   assert.equal((await load(ada)).omissions, undefined);
   assert.equal((await external.adopt()).status, 'succeeded');
   await body(trial.send(dee, flatten({ funded: true })));

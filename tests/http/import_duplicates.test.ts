@@ -17,50 +17,45 @@ before(async () => {
 });
 after(() => daemon.done());
 
-test('only an applied import starts its search, and evidencectl waits for it', async () => {
-  const review = await Review.create(daemon),
-    file = `${dataOf(daemon)}/embase.csv`,
-    token = `${dataOf(daemon)}/token`;
+const NO_SEARCH = '?findDuplicates=false';
+
+test('a certain duplicate in a second search is merged, although the requests ask for nothing', async () => {
+  const review = await Review.create(daemon);
   await importCsv(review, paperIn('Gait Research'));
-  assert.equal(
-    (await importCsv(review, paperIn('Gait Res'), '?findDuplicates=true&dryRun=true')).duplicateSearchId,
-    undefined,
-  );
-  assert.deepEqual(await read(review, 'duplicates/count'), { queued: 0, unsearched: 1 });
-  writeFileSync(file, paperIn('Gait Res'));
-  writeFileSync(token, review.admin.token, { mode: 0o600 });
-  assert.match(
-    ctl([
-      'import',
-      file,
-      '--find-duplicates',
-      '--project',
-      review.project,
-      '--server',
-      daemon.api,
-      '--token-file',
-      token,
-    ]),
-    /merged\W+1/,
-  );
-  assert.deepEqual(await read(review, 'duplicates/count'), { queued: 0 });
+  const { counts, duplicateSearchId } = await importCsv(review, paperIn('Gait Res'));
+  assert.equal(counts.added, 1);
+  assert.equal((await read(review, `operations/${duplicateSearchId}`)).result.duplicates.merged, 1);
+  assert.equal((await read(review, 'studies')).items.length, 1);
+  assert.equal(await unsearchedFinding(review), undefined);
   await verified(review);
 });
 
-test('a second unsearched import is a finding, whose acceptance lasts until the next import', async () => {
+test('only an applied import starts its search, and evidencectl waits for it', async () => {
   const review = await Review.create(daemon);
-  await importCsv(review, paperIn('Gait Research'));
-  assert.equal(await unsearchedFinding(review), undefined);
-  await importCsv(review, paperIn('Gait Res'));
-  await body(
-    review.admin.post(`${review.path}/checks/accept`, {
-      findingId: (await unsearchedFinding(review))!.id,
-      reason: 'Done in EndNote',
-    }),
-  );
-  const third = await importCsv(review, 'title\nZinc\n');
+  const [file, token] = [`${dataOf(daemon)}/embase.csv`, `${dataOf(daemon)}/token`];
+  const target = ['--project', review.project, '--server', daemon.api, '--token-file', token];
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  writeFileSync(file, paperIn('Gait Research'));
+  ctl(['import', file, '--keep-duplicates', ...target]);
+  assert.equal((await importCsv(review, paperIn('Gait Res'), '?dryRun=true')).duplicateSearchId, undefined);
+  assert.deepEqual(await read(review, 'duplicates/count'), { queued: 0, unsearched: 1 });
+  writeFileSync(file, paperIn('Gait Res'));
+  assert.match(ctl(['import', file, ...target]), /merged\W+1/);
+  assert.deepEqual(await read(review, 'duplicates/count'), { queued: 0 });
+  assert.match(ctl(['import', file, '--find-duplicates', ...target]), /merged\W+0/);
+  await verified(review);
+});
+
+test('one unsearched file is a finding, whose acceptance lasts until the next import', async () => {
+  const review = await Review.create(daemon);
+  const both = paperIn('Gait Research') + paperIn('Gait Res').split('\n')[1];
+  assert.equal((await importCsv(review, both, NO_SEARCH)).duplicateSearchId, undefined);
+  assert.equal((await read(review, 'studies')).items.length, 2);
+  const accepted = { findingId: (await unsearchedFinding(review))!.id, reason: 'Done in EndNote' };
+  await body(review.admin.post(`${review.path}/checks/accept`, accepted));
+  const later = await importCsv(review, 'title\nZinc\n', NO_SEARCH);
   assert.equal((await unsearchedFinding(review))!.accepted, undefined);
-  await body(review.admin.finish(`${review.path}/imports/${third.id}/undo`));
+  await body(review.admin.finish(`${review.path}/imports/${later.id}/undo`));
   assert.equal((await unsearchedFinding(review))!.accepted!.reason, 'Done in EndNote');
   await find(review);
   assert.equal(await unsearchedFinding(review), undefined);
@@ -68,12 +63,14 @@ test('a second unsearched import is a finding, whose acceptance lasts until the 
 
 test('a batch of studies counts as an import in that finding', async () => {
   const review = await Review.create(daemon);
-  await review.addStudies([{ title: 'Walking' }, { title: 'Sleep' }]);
+  await review.addStudies([{ title: 'Walking' }]);
   assert.equal(await unsearchedFinding(review), undefined);
-  await review.addStudies([{ title: 'Salt' }]);
+  await review.addStudies([{ title: 'Sleep' }, { title: 'Salt' }]);
   assert.match((await unsearchedFinding(review))!.detail!, /^3 /);
+  assert.equal((await read(review, 'duplicates/count')).unsearched, 3);
   await find(review);
   assert.equal(await unsearchedFinding(review), undefined);
   await review.addStudies([{ title: 'Sugar' }]);
   assert.match((await unsearchedFinding(review))!.detail!, /^1 /);
+  assert.equal((await read(review, 'duplicates/count')).unsearched, 1);
 });

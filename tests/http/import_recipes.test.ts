@@ -64,7 +64,7 @@ test('the same key replays an import, and refuses other recipes', async () => {
 
 test('loading the file that made the project refuses only the number that was corrected since', async () => {
   const admin = creator();
-  const answers = answerList({ direction: 'lower' });
+  const answers = answerList({ direction: 'lower', scales: 'MD' });
   const review = Review.of(daemon, admin, (await body(admin.ask('POST', IMPORT, withLine({ answers }, TIDY)))).id);
   const stages: Schemas['StageView'][] = (await body(admin.get(`${review.path}/stages`))).items;
   const external = await External.ofForm(review, stages.find(({ formId }) => formId)!.formId!);
@@ -78,7 +78,7 @@ test('loading the file that made the project refuses only the number that was co
 
 test('a load meets the importer’s arms and results by name, in any order, and adds to them', async () => {
   const admin = creator();
-  const answers = answerList({ direction: 'lower' });
+  const answers = answerList({ direction: 'lower', scales: 'MD' });
   const first = `${TIDY.replace('50,7,4', '50,7,')}Berg 2019,Sleep,50,1,2,50,3,2\n`;
   const review = Review.of(daemon, admin, (await body(admin.ask('POST', IMPORT, withLine({ answers }, first)))).id);
   const stages: Schemas['StageView'][] = (await body(admin.get(`${review.path}/stages`))).items;
@@ -103,7 +103,7 @@ test('a load meets the importer’s arms and results by name, in any order, and 
 
 test('in any other form the creator’s arms get the ids that earlier releases gave every load', async () => {
   const admin = creator();
-  const answers = answerList({ direction: 'lower' });
+  const answers = answerList({ direction: 'lower', scales: 'MD' });
   const review = Review.of(daemon, admin, (await body(admin.ask('POST', IMPORT, withLine({ answers }, TIDY)))).id);
   const { items } = await body(admin.get('/v1/form-templates'));
   const { form } = await review.addForm(
@@ -141,7 +141,7 @@ test('a load’s preview pools as the project’s kept answers say', async () =>
 
 test('a project keeps its recipes, also through a dump, and they read a corrected file', async () => {
   const admin = creator();
-  const answers = answerList({ direction: 'lower' });
+  const answers = answerList({ direction: 'lower', scales: 'MD' });
   const review = Review.of(daemon, admin, (await body(admin.ask('POST', IMPORT, withLine({ answers }, TIDY)))).id);
   const kept = await body(admin.get(`${review.path}/import-report`));
   assert.deepEqual(kept.recipeAnswers, answers);

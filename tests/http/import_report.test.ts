@@ -102,10 +102,10 @@ Lund 2020,Pain,50,6,4,50,8,4
 Berg 2019,Pain,50,7,4,50,9,4
 `;
 
-test('a doubt is open, leaves the file ready, and the preview shows the columns in which the rows differ', async () => {
+test('a doubt is open, stops the import, and the preview shows the columns in which the rows differ', async () => {
   const { ready, doubtCount, questions, differences, plots } = await preview(SCALES, { direction: 'lower' });
   const open = questions.filter((question: any) => question.open);
-  assert.equal(ready, true);
+  assert.equal(ready, false);
   assert.ok(doubtCount > 0);
   assert.equal(open.length, doubtCount);
   assert.ok(open.every(({ doubt, answer }: any) => doubt && answer));
@@ -140,24 +140,38 @@ test('a ratio of means is not shown as an SMD', () => {
   );
 });
 
-test('an unanswered doubt leaves only its own analysis unconfirmed, until a person confirms it', async () => {
-  const sheet = ONE_DOUBT + ONE_DOUBT.replace(/.*\n/, '').replaceAll('Pain', 'Fatigue');
-  const { get, review, report } = await imported(sheet, { direction: 'lower', 'scales:Fatigue': 'MD' });
+const scorePlot = (name: string, at: number, favoursRight = false) => {
+  const [left, right] = favoursRight ? ['Placebo', 'Drug'] : ['Drug', 'Placebo'];
+  const row = (id: string) =>
+    `<CONT_DATA STUDY_ID="${id}" MEAN_1="6" SD_1="4" TOTAL_1="50" MEAN_2="8" SD_2="4" TOTAL_2="50"/>`;
+  return `<CONT_OUTCOME NO="${at}" EFFECT_MEASURE="MD" TOTALS="YES"><NAME>${name}</NAME>
+    <GROUP_LABEL_1>Drug</GROUP_LABEL_1><GROUP_LABEL_2>Placebo</GROUP_LABEL_2>
+    <GRAPH_LABEL_1>Favours ${left}</GRAPH_LABEL_1><GRAPH_LABEL_2>Favours ${right}</GRAPH_LABEL_2>
+    ${row('a')}${row('b')}</CONT_OUTCOME>`;
+};
+const OPPOSED = `<COCHRANE_REVIEW><STUDIES_AND_REFERENCES><STUDIES><INCLUDED_STUDIES>
+  <STUDY ID="a" NAME="Lund 2020"/><STUDY ID="b" NAME="Berg 2019"/></INCLUDED_STUDIES></STUDIES></STUDIES_AND_REFERENCES>
+  <ANALYSES_AND_DATA><COMPARISON NO="1">${scorePlot('VAS early', 1)}${scorePlot('VAS late', 2, true)}</COMPARISON>
+  </ANALYSES_AND_DATA></COCHRANE_REVIEW>`;
+
+test('a doubt that changes no number leaves only its own analysis unconfirmed, until a person confirms it', async () => {
+  const late = (await preview(OPPOSED)).questions.find(({ id }: any) => id.includes('VAS late')).id;
+  const { get, review, report } = await imported(OPPOSED, { [late]: 'higher' });
   const result = (name: string) =>
-    get(`/analyses/${report.analyses.find((each: any) => each.name === name).analysisId}/result`);
+    get(`/analyses/${report.analyses.find((each: any) => each.name.includes(name)).analysisId}/result`);
   const findings = async () => (await get('/checks')).findings.filter(({ kind }: any) => kind === 'importDoubt');
   const manuscript = async () => (await review.admin.get(`${review.path}/exports/manuscript.md`)).text;
-  const doubted = await result('Pain');
+  const doubted = await result('VAS early');
   assert.deepEqual([doubted.unconfirmed, doubted.better, doubted.pooled.estimate], [true, undefined, '-2']);
   assert.match(doubted.forestSvg, /nobody has confirmed how the imported file was read/);
   assert.doesNotMatch(doubted.forestSvg, /Favours/);
-  assert.equal((await result('Fatigue')).unconfirmed, undefined);
+  assert.equal((await result('VAS late')).unconfirmed, undefined);
   assert.equal((await findings()).length, 1);
   const benefits = (await manuscript()).split('a better outcome').length;
 
-  assert.match(runIn(review, 'report'), /^doubt1 +Pain /m);
+  assert.match(runIn(review, 'report'), /^doubt1 +VAS early /m);
   runIn(review, 'confirm', 'doubt1');
-  const confirmed = await result('Pain');
+  const confirmed = await result('VAS early');
   assert.deepEqual([confirmed.unconfirmed, confirmed.better, confirmed.pooled.estimate], [undefined, 'lower', '-2']);
   assert.match(confirmed.forestSvg, /Favours/);
   assert.ok((await manuscript()).split('a better outcome').length > benefits);
@@ -168,12 +182,12 @@ test('an unanswered doubt leaves only its own analysis unconfirmed, until a pers
 
 test('evidencectl prints the doubts and the differences, and the options that confirm its proposals', () => {
   const path = `${dataOf(daemon)}/scales.csv`;
-  const tried = (...more: string[]) =>
-    run('project', 'import', path, '--answer', 'direction=lower', '--dry-run', ...more);
+  const words = ['project', 'import', path, '--answer', 'direction=lower', '--dry-run'];
+  const tried = () => ctl([...words, '--control', daemon.control], 3);
   writeFileSync(path, SCALES);
   assert.match(tried(), /^Depression +X +column:\S+ +HADS \(2\), BDI \(1\)$/m);
-  assert.match(tried(), /Without these answers the analyses are unconfirmed/);
+  assert.match(tried(), /Nothing was imported. Run it again with the answers./);
   writeFileSync(path, ONE_DOUBT.replaceAll('Pain', "Parent's pain"));
   assert.match(tried(), /To confirm the proposals, add --answer 'scales:Parent'\\''s pain=MD'$/m);
-  assert.doesNotMatch(tried('--answer', "scales:Parent's pain=MD"), /unconfirmed/);
+  assert.doesNotMatch(run(...words, '--answer', "scales:Parent's pain=MD"), /unconfirmed/);
 });

@@ -161,17 +161,6 @@ for (const size of [120, 500, 3000]) {
   });
 }
 
-test('a script may still answer with the first 100 bytes of a name', async () => {
-  const [outcome, control] = ['y'.repeat(120), 'z'.repeat(120)];
-  const answers = {
-    [`direction:${outcome.slice(0, 100)}`]: 'lower',
-    control: control.slice(0, 100),
-    'column:Arm': 'arm',
-  };
-  const [result] = await (await importFile(daemon, sheetOf(outcome, outcome, control), answers)).results();
-  assert.deepEqual([result!.better, result!.comparator], ['lower', control]);
-});
-
 test('a package’s placeholders and entities are no names', async () => {
   const settings = `Analysis group,Analysis number,Analysis name,Analysis group name,Data type,Experimental group label,Control group label,Statistical method,Effect measure,Overall estimates
 1,1,Falls&nbsp;,Drug versus placebo,Dichotomous,[Not identical],[Not identical],IV,Risk Ratio,true\n`;
@@ -208,7 +197,7 @@ for (const size of [355, 3000]) {
       const sheet = [headings, ...['Lund', 'Berg'].map(long).map(rowsOf)].join('\n');
       const answers = {
         direction: 'lower',
-        ...(headings.includes('Arm') && { control: placebo.slice(0, 100), 'column:Arm': 'arm' }),
+        ...(headings.includes('Arm') && { control: placebo, 'column:Arm': 'arm' }),
       };
       const { review, results } = await importFile(daemon, sheet, answers);
       assert.deepEqual(estimatesOf(await results()), [-1]);

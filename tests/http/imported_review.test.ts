@@ -27,6 +27,7 @@ Swimming after a fall,"Nyberg, K; Berg, A",2019
 const ANSWERS = [
   { id: 'control', value: 'Rest' },
   { id: 'direction', value: 'lower' },
+  { id: 'differences', value: 'describe' },
 ];
 
 let daemon: Daemon;
@@ -209,12 +210,15 @@ test('a study that an analysis of the file omits is not said to have left the ou
 });
 
 test('an outcome that the studies measure on different scales is listed without a unit', async () => {
-  const { get } = await imported(`Study,Arm,Outcome,Unit,Mean,SD,n
+  const { get } = await imported(
+    `Study,Arm,Outcome,Unit,Mean,SD,n
 Lund 2020,Walking,Fatigue,FSS,4,1,50
 Lund 2020,Rest,Fatigue,FSS,5,1,50
 Berg 2019,Walking,Fatigue,MFIS,30,9,50
 Berg 2019,Rest,Fatigue,MFIS,39,9,50
-`);
+`,
+    [...ANSWERS, { id: 'scales', value: 'SMD' }],
+  );
   const [form] = (await get('/forms')).items;
   const { questions } = await get(`/forms/${form.id}/versions/${form.publishedVersionId}`);
   const [{ label, outcome }] = questions.find(({ measures }: any) => measures === 'listedOutcome').options;

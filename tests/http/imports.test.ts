@@ -125,7 +125,7 @@ test('a 5,000-row import cut by a 1 s client time-out and retried three times im
   do reply = await send(text, { key, at: there }); while (reply.problem?.outcome === 'RetryableConflict');
   const last = await settled(reply);
   assert.deepEqual(last.counts, { rows: 5000, added: 5000, matched: 0, refused: 0, removed: 0, stayed: 0 });
-  assert.deepEqual((await there.admin.get(`${there.path}/operations`)).json.items.map((one: Operation) => one.id), [last.id]);
+  assert.deepEqual((await there.admin.get(`${there.path}/operations`)).json.items.map((one: Operation) => one.id).sort(), [last.id, last.duplicateSearchId].sort());
 });
 
 test('an import that was begun is finished after kill -9, once, and answers the key it was sent with', async () => {
@@ -328,7 +328,7 @@ test('an undo takes away what nobody touched, once, and the file can be imported
 test('operations are listed newest first, page by page, and are the project\'s and its administrators\' alone', async () => {
   const there = await Review.create(daemon, 'Listed');
   const ids: string[] = [];
-  for (let i = 0; i < 5; i++) ids.unshift((await settled(await send(file(fresh(1)), { at: there }))).id);
+  for (let i = 0; i < 5; i++) ids.unshift((await settled(await send(file(fresh(1)), { at: there, query: '?findDuplicates=false' }))).id);
   const found: string[] = [];
   for (let cursor = ''; ;) {
     const { json } = await there.admin.get(`${there.path}/operations?limit=2${cursor}`);

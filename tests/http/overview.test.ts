@@ -63,6 +63,7 @@ test('the steps follow a review to its end, and a correction takes the end back'
     { review, ada, ben } = chain,
     { admin } = review;
   const [study, other] = review.studies as [string, string];
+  await find(review);
   await chain.screen(study, 'include');
   await counted(review);
   assert.deepEqual(
@@ -332,9 +333,9 @@ test('duplicates wait until they are searched for, and a long queue is counted o
   const review = await Review.create(daemon),
     { admin, path } = review;
   const titles = Array.from({ length: 60 }, (_, n) => `Early walking after hip surgery part ${n + 1}`);
-  await importCsv(review, `title\n${titles.join('\n')}\n`, '?source=A');
-  assert.equal(await step(review, admin, 'duplicates'), 'optional 0/0');
-  await importCsv(review, `title,year\n${titles.join(',2015\n')},2015\n`, '?source=B');
+  await importCsv(review, `title\n${titles.join('\n')}\n`, '?source=A&findDuplicates=false');
+  assert.equal(await step(review, admin, 'duplicates'), 'yours 0/0, unsearched 60+0');
+  await importCsv(review, `title,year\n${titles.join(',2015\n')},2015\n`, '?source=B&findDuplicates=false');
   assert.equal(await step(review, admin, 'duplicates'), 'yours 0/0, unsearched 120+0');
   const { id } = (await body(admin.get(`${path}/checks`))).findings.find(
     ({ kind }: Schemas['ReviewFinding']) => kind === 'duplicatesNotSearched',

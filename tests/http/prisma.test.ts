@@ -204,7 +204,7 @@ test('skipped rows count; dry runs, refused or undone imports and updates do not
   await expectFlow(review, { database_results: 1, 'register_results/ICTRP': 1, duplicates: 0, excluded_other: 0 });
 });
 
-test('a file that is imported twice gets a warning, also in a dry run and in the flow', async () => {
+test('a file that is imported under two sources gets a warning, also in a dry run and in the flow', async () => {
   const review = await Review.create(daemon),
     { admin, path } = review,
     file = search(1, 2);
@@ -217,9 +217,9 @@ test('a file that is imported twice gets a warning, also in a dry run and in the
     [first.report!.repeats, await repeats('?dryRun=true'), await repeats('?dryRun=true', search(1, 3))],
     [undefined, first.id, undefined],
   );
-  const second = await importCsv(review, file, '?source=Embase');
+  const second = await importCsv(review, file, '?source=Medline');
   assert.match(second.report!.repeats!.sentence, /already imported/);
-  assert.match((await expectFlow(review, { database_results: 4 })).warnings!.join(), /The import “Embase” repeats/);
+  assert.match((await expectFlow(review, { database_results: 4 })).warnings!.join(), /The import “Medline” repeats/);
   await undo(second.id);
   assert.deepEqual(
     [(await expectFlow(review, { database_results: 2 })).warnings, await repeats('?dryRun=true')],

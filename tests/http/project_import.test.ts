@@ -21,6 +21,7 @@ Berg 2019,Rest,Death,20,200,Home
 const ANSWERS = [
   { id: 'control', value: 'Rest' },
   { id: 'direction', value: 'lower' },
+  { id: 'differences', value: 'describe' },
 ];
 
 let daemon: Daemon;
@@ -261,11 +262,14 @@ test('evidencectl lists the open questions, and prints the id last', async () =>
   writeFileSync(path, SHEET);
   assert.match(run(['project', 'import', path], 3), /--answer 'control[^=]*=Rest'/);
   const answered = ['project', 'import', path, '--answer', 'control=Rest', '--answer', 'direction=lower'];
+  assert.match(run(answered, 3), /Setting[^]*--answer 'differences=describe'/);
+  answered.push('--answer', 'differences=describe');
   assert.match(run([...answered, '--dry-run'], 0), /Death +2 +RR +0\.5 /);
   assert.doesNotMatch(run(['project', 'list'], 0), /Walking again/);
-  const [printed, doubt] = run([...answered, '--name', 'Walking again'], 0).split('evidencectl: ');
-  assert.match(doubt!, /Setting/);
-  const id = printed!.trim().split('\n').at(-1)!;
+  const id = run([...answered, '--name', 'Walking again'], 0)
+    .trim()
+    .split('\n')
+    .at(-1)!;
   assert.match(run(['project', 'show', '--project', id], 0), /Walking again/);
 });
 

@@ -10,7 +10,7 @@ import { archive } from './support/archive.js';
 import { Daemon } from './support/daemon.js';
 import { expectFlow, importCsv } from './support/flow.js';
 import { ctl, dataOf } from './support/integrity.js';
-import { find, merge, paper, split } from './support/merging.js';
+import { merge, paper, split } from './support/merging.js';
 import { expireDaemons } from './support/mongodb.js';
 import { closeScreening, ranked, screenNext } from './support/ranking.js';
 import { Review } from './support/review.js';
@@ -498,7 +498,6 @@ test('a record that was set aside is screened when citation searching finds it t
   const copyOf = (i: number) => `title,authors,year,journal\n"${Object.values(paper(i)).join('","')}"\n`;
   await importCsv(review, copyOf(1), '?sourceType=citationSearch');
   await importCsv(review, copyOf(2), '');
-  assert.deepEqual(await find(review), { merged: 2, queued: 0 });
   await expectFlow(review, { excluded_automatic: 2, dbr_awaiting_screening: 1 });
   assert.equal(await screenNext(screening, ada, () => true), review.studies[1]);
   await importCsv(review, 'title,doi\n,10.1000/4\n,10.1000/4\n', '?sourceType=citationSearch');

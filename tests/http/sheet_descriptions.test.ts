@@ -162,7 +162,7 @@ Berg 2019,Norway,0.2,0.03
 Berg 2019,,0.3,0.05
 `;
   const report = await preview(file, EFFECTS);
-  assert.deepEqual([report.ready, openIds(report).includes('empty:Country')], [true, true]);
+  assert.deepEqual([report.ready, openIds(report).includes('empty:Country')], [false, true]);
   assert.equal((await imported(file, EFFECTS)).question('Country').unit, undefined);
   const { question, edited } = await imported(file, { ...EFFECTS, 'empty:Country': 'missing' });
   assert.deepEqual(sizes(await edited({ subgroupQuestionId: question('Country').id })), { Norway: 2, 'Not stated': 2 });
@@ -218,7 +218,7 @@ test('estimates that name one exposure in each study keep their total until a pe
   const file = POLLUTANTS.replace(/Lund 2020,Soot.*\n|Berg 2019,Ozone.*\n/g, '');
   const recipes = [{ slots: RATIOS, arms: [{ arm: 'B' }] }];
   const report = await preview(file, {}, recipes);
-  assert.deepEqual([report.ready, report.analyses.length, openIds(report).includes('arms')], [true, 1, true]);
+  assert.deepEqual([report.ready, report.analyses.length, openIds(report).includes('arms')], [false, 1, true]);
   assert.equal((await preview(file, { arms: 'apart' }, recipes)).analyses.length, 2);
 });
 
@@ -320,8 +320,9 @@ Moe 2021,1.60,1.30,1.28,2.00,1.00,1.69
 `;
   const doubts = async (slots: object) => {
     const report = await preview(file, {}, [{ slots: { ...RATIOS, ...slots } }]);
-    assert.ok(report.ready);
-    return openIds(report).filter((id) => id.startsWith('intervals'));
+    const ids = openIds(report).filter((id) => id.startsWith('intervals'));
+    assert.equal(report.ready, ids.length === 0);
+    return ids;
   };
   assert.equal((await doubts({})).length, 1);
   assert.deepEqual(await doubts({ ciLower: 'F', ciUpper: 'G' }), []);
@@ -330,7 +331,7 @@ Moe 2021,1.60,1.30,1.28,2.00,1.00,1.69
 test('one trial under two names is a doubt if its counts are large', async () => {
   const file = (row: string) => `Study,ai,n1i,ci,n2i\nLund 2020,17,200,32,150\nBerg 2019,${row}\nWALK 2019,${row}\n`;
   const large = await preview(file('24,140,41,150'), LOWER);
-  assert.deepEqual([large.ready, openIds(large)], [true, ['twice:WALK 2019']]);
+  assert.deepEqual([large.ready, openIds(large)], [false, ['twice:WALK 2019']]);
   assert.equal((await preview(file('24,140,41,150'), { ...LOWER, twice: 'skip' })).analyses[0]!.studyCount, 2);
   assert.deepEqual(openIds(await preview(file('2,20,4,20'), LOWER)), []);
 });
@@ -426,10 +427,10 @@ test('descriptions for which a study has no room are listed, and the file is imp
     { length: 400 },
     (_, at) => `Lund 2020,0.${at},0.04,${columns.map((each) => `v${(at + each) % 3}`)}`,
   );
-  const report = await preview(
-    [`Study,SMD,Variance,${columns.map((each) => `Qx${each}`)}`, ...rows].join('\n'),
-    EFFECTS,
-  );
+  const report = await preview([`Study,SMD,Variance,${columns.map((each) => `Qx${each}`)}`, ...rows].join('\n'), {
+    ...EFFECTS,
+    differences: 'describe',
+  });
   assert.deepEqual([report.ready, report.obstacle, report.counts.results], [true, undefined, 400]);
   const lost = report.notTaken.filter(({ reason }) => reason.includes('only 10,000 answers')).map(({ where }) => where);
   assert.deepEqual([lost.includes('Qx10'), lost.includes('Qx30')], [false, true]);

@@ -31,7 +31,13 @@ const arms = [
 
 async function preview(recipe: object, file = FILE) {
   const recipes = [{ slots: { study: 'A', outcome: { text: 'Anxiety' } }, arms, ...recipe }];
-  const report = await previewOf(daemon, file, { recipes, answers: [{ id: 'direction', value: 'lower' }] });
+  const report = await previewOf(daemon, file, {
+    recipes,
+    answers: [
+      { id: 'direction', value: 'lower' },
+      { id: 'baselines', value: 'final' },
+    ],
+  });
   assert.ok(report.ready, JSON.stringify(report.obstacle ?? report.questions.filter(({ open }) => open)));
   assert.equal(report.analyses.length, 1);
   const { estimate, lower, upper } = report.analyses[0]!.totals[0]!.computed!;
@@ -75,7 +81,7 @@ test('means are pooled as their ratio, also where the sheet has its logarithm', 
 
 test('effects leave out the baseline, however it is written', async () => {
   const file =
-    'a,b,c,d,e,f,g,h\nLund 2020,9,2,9,9,2,9,pre\nLund 2020,5,2,9,8,2,9,6 weeks\nBerg 2019,5,2,9,8,2,9,6 weeks\n';
+    'a,b,c,d,e,f,g,h\nLund 2020,9,2,9,9,2,9,pre\nLund 2020,5,2,9,8,2,9,6 weeks\nBerg 2019,6,2,9,9,2,9,6 weeks\n';
   const { total } = await preview({ slots: { study: 'A', time: 'H' }, pool: 'MD', repeats: 'effects' }, file);
   assert.equal(total[0], -3);
 });

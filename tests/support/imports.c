@@ -59,15 +59,13 @@ static void tell_driver(const struct imports *imports, const struct evd_call *ca
         evd_driver_expect(imports->driver, call->ids.project, call->made, lands_within_ms);
 }
 
-static void set_flag(struct evd_call *call, const char *name) {
-    static const struct evd_text yes = EVD_TEXT_INIT("true");
+static void switch_off(struct evd_call *call, const char *flag) {
     size_t count = 0;
     while (call->command->query[count] != NULL)
         count++;
     struct evd_argument *arguments = EVD_NEW_ARRAY(call->arena, struct evd_argument, count);
     for (size_t i = 0; i < count; i++)
-        if (strcmp(call->command->query[i]->name, name) == 0)
-            arguments[i] = (struct evd_argument){.texts = &yes, .count = 1, .number = 1};
+        arguments[i].is_false = strcmp(call->command->query[i]->name, flag) == 0;
     call->arguments = arguments;
 }
 
@@ -79,7 +77,7 @@ struct reply imports_ask(struct imports *imports, evd_uuid caller, unsigned id, 
     if (file->size_bytes > 0) call->body.size_bytes = file->size_bytes;
     call->media = file->media == EVD_MEDIA_JSON ? EVD_MEDIA_CSV : file->media;
     call->options = file->options;
-    if (file->flag != NULL) set_flag(call, file->flag);
+    if (!file->finds_duplicates) switch_off(call, "findDuplicates");
     asked_go(asked);
     asked_await(asked);
     tell_driver(imports, call);

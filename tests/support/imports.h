@@ -27,7 +27,7 @@ struct import_file {
     size_t size_bytes;   /* 0: to the NUL */
     enum evd_media media;
     struct evd_options options;
-    const char *flag; /* a query parameter that is true, or NULL */
+    bool finds_duplicates; /* otherwise the request says findDuplicates=false, so that only the import's steps run */
 };
 
 /** Ask for an import, and tell the driver when it was begun. */

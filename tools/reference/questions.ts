@@ -19,7 +19,10 @@ const TOPIC_PATTERNS = [
 
 const KINDS = {
   OPEN: ['Questions', 'Nothing is stored while one of these is open.'],
-  DOUBT: ['Doubts', 'A script that does not answer gets the first answer, and its analyses are unconfirmed.'],
+  DOUBT: [
+    'Doubts',
+    'The preview uses the first answer until you give one. All must be answered but `recipes`, which changes no number.',
+  ],
   SETTING: ['Settings', 'These need no answer. One changes how the file is read.'],
 };
 

@@ -52,7 +52,7 @@ export type ImportOptions = FollowOptions & Pick<CommandOptions, 'intent' | 'onI
   fileName?: string;
   /** The kind of source, for the PRISMA flow. */
   sourceType?: Schemas['SourceType'];
-  /** End by starting a duplicate search. To wait for it too, `follow` the import's `duplicateSearchId`. */
+  /** False: start no duplicate search. Otherwise, to wait for it too, `follow` the import's `duplicateSearchId`. */
   findDuplicates?: boolean;
 };
 
@@ -67,8 +67,8 @@ export type LoadOptions = Omit<ImportOptions, 'labels' | 'fileName' | 'findDupli
   targets?: Readonly<Record<string, string>>;
   /** Answers to the questions about a table of results, as `{ control: 'Usual care' }`. */
   answers?: Readonly<Record<string, string>>;
-  /** Assume none of those answers: refuse each doubt as an open question. */
-  askDoubts?: boolean;
+  /** Makes a daemon of 0.9.0 refuse each doubt as an open question, as later ones always do. */
+  askDoubts?: true;
   /** The member id for each reviewer name in the file. */
   members?: Readonly<Record<string, string>>;
   /** What the values of a decision column mean, as `{ 1: 'include', 2: 'exclude' }`. */

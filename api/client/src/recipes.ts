@@ -12,13 +12,14 @@ export type RecipeOptions = {
   /** Only these give results. A daemon of 0.7.0 refuses the request. */
   recipes?: readonly Recipe[];
   /**
-   * Send the answers in the body, as is done with `recipes`. They may then fill 1 MiB, and a preview has the sheets' cells.
+   * Send the answers in the body, so that a preview has the sheets' cells. Those too long for an address go there anyway.
    * If a daemon of 0.7.0 refuses that, they are sent again in the address.
    */
   answersInBody?: boolean;
 };
 
 const PREVIEW_MS = 10 * 60_000;
+const ADDRESS_ANSWERS = 100, ADDRESS_BYTES = 6000;
 
 export const headersOf = (line?: string, mediaType = 'application/octet-stream') =>
   ({ 'Content-Type': line === undefined ? mediaType : 'application/vnd.evidenced.import' });
@@ -29,7 +30,8 @@ export async function sendWithRecipes<R extends { outcome: string }>(
   answers: readonly { id: string; value: string }[],
   send: (line?: string) => Promise<R>,
 ): Promise<R> {
-  if (recipes === undefined && !answersInBody) return send();
+  const fitsAddress = answers.length <= ADDRESS_ANSWERS && encodeURIComponent(JSON.stringify(answers)).length <= ADDRESS_BYTES;
+  if (recipes === undefined && !answersInBody && fitsAddress) return send();
   const result = await send(JSON.stringify({ recipes, answers }));
   return recipes === undefined && 'status' in result && result.status === 415 ? send() : result;
 }

@@ -12,7 +12,7 @@ struct evd_call;
 
 enum evd_parameter_kind {
     EVD_PARAMETER_TEXT,   /* any text; with `max`, 1 to `max` bytes */
-    EVD_PARAMETER_FLAG,   /* false or true; false is the same as leaving it out */
+    EVD_PARAMETER_FLAG,   /* false or true; false sets only `is_false`, so it has the digest of leaving it out */
     EVD_PARAMETER_CHOICE, /* one of `values` */
     EVD_PARAMETER_NUMBER, /* 1 to `max` */
     EVD_PARAMETER_UUID
@@ -24,6 +24,7 @@ struct evd_argument {
     size_t count;
     uint64_t number; /* FLAG: 1; CHOICE: index into `values`; NUMBER: the value */
     evd_uuid id;
+    bool is_false; /* FLAG: the request says false, which matters for a flag that is on by default */
 };
 
 struct evd_parameter {

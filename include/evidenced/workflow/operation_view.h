@@ -8,4 +8,10 @@
 /** Build the view in the attempt's arena. Its texts point into `operation`. */
 struct evd_operation_view evd_operation_view_of(struct evd_call *call, const struct evd_operation *operation);
 
+/** Does it only say how a file compares with the project, as a dry run does, and a load that refused some rows? */
+static inline bool evd_operation_only_compares(const struct evd_operation *operation) {
+    const struct evd_bulk_report *report = operation->result == NULL ? NULL : operation->result->bulk;
+    return operation->dry_run || (report != NULL && report->refused > 0);
+}
+
 #endif

@@ -11,11 +11,13 @@ extern const struct evd_parameter evd_parameter_source_type;
  */
 evd_uuid evd_source_file_digest(const struct evd_call *call, struct evd_text sheet);
 
-/* The earlier imports of one file into a project, which are used to warn of a repeated import. */
+/* The earlier imports of one file into a project, by which its report says whether it is a repeat. */
 struct evd_file_history {
     evd_uuid digest;
     const struct evd_imported_file *latest; /* NULL if the file was never imported */
-    const struct evd_operation *counted;    /* the latest import that the flow counts, or NULL */
+    /* An import that is a search, or NULL: the oldest with this request's source, or else the latest. */
+    const struct evd_operation *counted;
+    bool has_same_source;
 };
 
 /** Set history->counted. The caller has set `digest` and fetched `latest`. Fetches, unless `latest` is NULL. */
@@ -23,10 +25,10 @@ void evd_file_history_read(struct evd_call *call, struct evd_file_history *histo
 
 /**
  * For a derive hook: store the source type and file digest of the import that this call begins. If the file was
- * imported before, say so in `report`.
+ * imported before, say so in its report.
  */
 void evd_source_record_import(struct evd_call *call, const struct evd_file_history *history,
-                              struct evd_import_report *report);
+                              struct evd_operation *import);
 
 /** For a derive hook: store how many rows a batch skipped, if any. */
 void evd_source_record_batch(struct evd_call *call, int64_t skipped);

@@ -11,7 +11,7 @@ operations:
       file of at most 50 MiB. A row finds its study by `studyId`, or else by its identifiers, external id, title, author and year. A stage that is not
       external is `Refused` with the reason `ownership`. For a stage with a screening profile, a file without a decision or answer
       is `ValidationFailed`, unless it holds nothing but studies and their `externalId`. A table of results may be in any layout of
-      docs/api/recipes.md. What it leaves open is `ValidationFailed` with the code `openQuestion`, until it is answered.
+      docs/api/recipes.md. What it leaves open or in doubt is `ValidationFailed` with the code `openQuestion`, until it is answered.
       With `recipes`, the file is a table of results.
 
       | Question | Cell |
@@ -27,7 +27,7 @@ operations:
       exclude, no, 0 or irrelevant; maybe or unsure. Undecided, NA and -1 are none. A reason that the profile lacks becomes a
       note. Rayyan's labels become shared tags.
 
-      Two different decisions by one reviewer refuse the file. Different answers are all kept, and the reviewer chooses after the
+      Two different decisions by one reviewer refuse the file, and so does a row that the cutover would refuse as `existingWork` or `hiddenWork`. Different answers are all kept, and the reviewer chooses after the
       cutover. Single options of a multichoice in several rows or columns of one file are joined.
 
       A file without decisions is read by its columns if `column` maps one to a question, or if it has a column for one of a
@@ -75,7 +75,7 @@ operations:
 queries:
   pick: "`ROW=STUDY` chooses one of a doubtful row's `candidateIds`. With `importMissing`, `ROW=new` imports a row that only resembles them. `ROW=skip` leaves a row out, such as a wrong one of `weakMatches`. Up to 150, separated by commas."
   answer: "`ID=VALUE`: the answer to a question about a table of results, such as `control=Usual care`."
-  askDoubts: Assume no answer about a table of results. Each doubt is refused as `openQuestion` too.
+  askDoubts: Has no effect, because every doubt that can change a number is an `openQuestion`. False is refused.
   addSimilar: With `importMissing`, a row that resembles a study without matching it is imported as a new study, instead of being refused as `ambiguousMatch`.
   importMissing: Load nothing, and instead start an import of the file's studies that the project lacks, each once. `source` and `skipRefused` apply to that import.
   force: Adopt claimed studies too. A claim ends if adopted work fills its slot; drafts are kept.

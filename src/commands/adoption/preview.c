@@ -1,4 +1,4 @@
-/* What the cutover would say to a load's rows, and what it would conclude from them. */
+/* Refuses the rows of a load that the cutover would refuse, and warns of what it would conclude from the others. */
 #include "commands/adoption/adoption.h"
 #include "commands/bulk/row_checks.h"
 #include "evidenced/domain/reconciliation/task.h"
@@ -139,17 +139,7 @@ static bool meets_hidden_work(const struct evd_adoption *adoption, const struct 
     return false;
 }
 
-/* A real load keeps the row, as it keeps one that does not fit. Somebody who sees the work can then finish. */
-static void reject_hidden(struct evd_bulk_batch *batch, size_t at, bool is_dry_run, struct evd_arena *arena) {
-    if (is_dry_run)
-        batch->rows[at].problem = evd_bulk_problem_new(arena, EVD_ERROR_HIDDEN_WORK, NULL);
-    else
-        batch->cautions[at] =
-            "Rows for a colleague whose work is hidden from you, so that you cannot finish until you see it";
-}
-
-/* A real load keeps such a row, because released clients clear it only after the cutover has named it. */
-static void check_row(const struct evd_adoption *adoption, struct evd_bulk_batch *batch, size_t at, bool is_dry_run) {
+static void check_row(const struct evd_adoption *adoption, struct evd_bulk_batch *batch, size_t at) {
     struct evd_arena *arena = evd_call_arena(adoption->call);
     struct evd_bulk_row *row = &batch->rows[at];
     char message[EVD_PROBLEM_BYTES + 1] = "";
@@ -165,16 +155,11 @@ static void check_row(const struct evd_adoption *adoption, struct evd_bulk_batch
                            "This reviewer has already decided on this study here. Leave the row out.");
     }
     if (message[0] == '\0') return;
-    if (!is_dry_run) {
-        batch->cautions[at] = "Rows that do not fit the work that their study has, which you must clear to finish";
-        return;
-    }
     row->problem = evd_bulk_problem_new(arena, EVD_ERROR_EXISTING_WORK, NULL);
     row->problem->message = evd_text_copy(arena, evd_text_from(message));
 }
 
 void evd_row_check_load(struct evd_call *call, const struct evd_phase_step *step, struct evd_bulk_batch *batch) {
-    const bool is_dry_run = step->operation->dry_run;
     struct evd_adoption adoption = {0};
     const size_t read = batch->count;
     for (size_t i = 0, checked = 0; i < batch->count; i++) {
@@ -186,9 +171,9 @@ void evd_row_check_load(struct evd_call *call, const struct evd_phase_step *step
         const bool is_hidden = meets_hidden_work(&adoption, row->patch, batch->studies[i]);
         if (!has_work && !is_hidden) continue;
         if (is_hidden)
-            reject_hidden(batch, i, is_dry_run, evd_call_arena(call));
+            batch->rows[i].problem = evd_bulk_problem_new(evd_call_arena(call), EVD_ERROR_HIDDEN_WORK, NULL);
         else
-            check_row(&adoption, batch, i, is_dry_run);
+            check_row(&adoption, batch, i);
         checked += is_hidden || evd_summary_find(batch->studies[i]->summary, adoption.state->form) != NULL;
         if (checked == CHECKED_ROWS) batch->count = i + 1;
     }

@@ -22,7 +22,10 @@ enum { MOST_ANSWERS = 100, NAMED_OPTIONS = 12, LISTED_REASONS = 12, REASON_BYTES
 #define SHEET_ROWS INT64_C(10000000)
 
 const struct evd_parameter evd_parameter_load_answer = {.name = "answer", .max = 600, .max_count = MOST_ANSWERS};
-const struct evd_parameter evd_parameter_ask_doubts = {.name = "askDoubts", .kind = EVD_PARAMETER_FLAG};
+const struct evd_parameter evd_parameter_ask_doubts = {
+    .name = "askDoubts",
+    .kind = EVD_PARAMETER_FLAG,
+    .why_not_false = "An assumed answer could load wrong numbers, so every doubt is asked."};
 
 /* The id is empty if the text is not ID=VALUE. */
 static struct evd_file_answer answer_of(struct evd_text text) {
@@ -297,33 +300,8 @@ bool evd_load_asks(const struct evd_imported_question *question) {
            !evd_text_starts_with(question->id, EVD_TEXT("effect:"));
 }
 
-static bool is_doubt_of_load(const struct evd_imported_question *question) {
-    return evd_imported_question_is_doubt(question) && evd_load_asks(question);
-}
-
-static void report_doubts(struct evd_load *load, const struct evd_imported_review *review) {
-    enum { ANSWER_BYTES = 60, ID_BYTES = 50 };
-    struct evd_bulk_report *report = &load->file.report;
-    struct evd_arena *arena = load->call->arena;
-    for (size_t i = 0; i < review->question_count; i++) {
-        const struct evd_imported_question *question = &review->questions[i];
-        if (!is_doubt_of_load(question)) continue;
-        if (report->omissions.count >= LISTED_REASONS) {
-            evd_bulk_report_omission(report, "Other questions whose answers were assumed", 0, arena);
-            continue;
-        }
-        const struct evd_import_doubt doubt = evd_imported_doubt_of(review, question, arena);
-        const struct evd_text answer =
-            doubt.assumed.size_bytes > 0 ? evd_text_cut(doubt.assumed, ANSWER_BYTES) : EVD_TEXT("No answer");
-        const struct evd_text ending =
-            evd_text_print(arena, " Assumed: " EVD_TEXT_FMT " (question " EVD_TEXT_FMT ")", EVD_TEXT_ARG(answer),
-                           EVD_TEXT_ARG(evd_text_cut(question->id, ID_BYTES)));
-        const struct evd_text text = evd_text_cut(doubt.text, REASON_BYTES - ending.size_bytes - strlen("…"));
-        const struct evd_text what =
-            evd_text_print(arena, EVD_TEXT_FMT "%s" EVD_TEXT_FMT, EVD_TEXT_ARG(text),
-                           text.size_bytes < doubt.text.size_bytes ? "…" : "", EVD_TEXT_ARG(ending));
-        evd_bulk_report_omission(report, what.bytes, 0, arena);
-    }
+bool evd_load_waits_for(const struct evd_imported_question *question) {
+    return question->is_open || (evd_imported_question_stops(question) && evd_load_asks(question));
 }
 
 static void add_studies(struct evd_load *load, const struct evd_imported_review *review, struct evd_text reviewer) {
@@ -404,7 +382,6 @@ bool evd_load_results_open(struct evd_load *load) {
     struct evd_errors *errors = EVD_NEW(call->arena, struct evd_errors);
     const struct evd_texts reviewers = evd_load_results_reviewers(load, &file.only_column);
     const bool is_demanded = evd_load_demands_results(load);
-    const bool asks_doubts = evd_call_argument(call, &evd_parameter_ask_doubts).number != 0;
     bool *is_used = EVD_NEW_ARRAY(call->arena, bool, load->results.given.answer_count);
     evd_errors_init(errors, call->arena);
     for (size_t at = 0; at < reviewers.count; at++) {
@@ -416,13 +393,11 @@ bool evd_load_results_open(struct evd_load *load) {
         }
         if (evd_load_ignores_reviewer(call, reviewers.items[at])) continue;
         for (size_t i = 0; i < review->question_count; i++)
-            if (review->questions[i].is_open || (asks_doubts && is_doubt_of_load(&review->questions[i])))
-                add_question(errors, &review->questions[i]);
+            if (evd_load_waits_for(&review->questions[i])) add_question(errors, &review->questions[i]);
         for (size_t i = 0; i < load->results.given.answer_count; i++) /* they are the file's first choices */
             is_used[i] = is_used[i] || evd_imported_choice_is_used(review, file.choices, i);
         if (load->results.recipes == NULL) load->results.recipes = evd_kept_recipes_of(review, call->arena);
         report_unread(load, review, file.only_column);
-        report_doubts(load, review);
         add_studies(load, review, reviewers.items[at]);
     }
     report_unused_answers(load, is_used);

@@ -71,6 +71,9 @@ struct evd_imported_review *evd_load_results_read_reviewer(struct evd_load *load
 /** A load plans no analysis, so it asks for no measure. An answer that it is given shapes its preview. */
 bool evd_load_asks(const struct evd_imported_question *question);
 
+/** Must the question be answered before the load stores anything? */
+bool evd_load_waits_for(const struct evd_imported_question *question);
+
 /**
  * Read the file as a table of results, if it is one and its columns cannot be loaded as the form's questions. Needs the
  * load's columns, if it has found a header. False if the file is to be loaded by its columns. Otherwise it sets the

@@ -85,7 +85,7 @@ static void keep_own_questions(struct evd_imported_review *review) {
 
 static bool has_open_question(const struct evd_imported_review *review) {
     for (size_t i = 0; i < review->question_count; i++)
-        if (review->questions[i].is_open) return true;
+        if (evd_load_waits_for(&review->questions[i])) return true;
     return false;
 }
 

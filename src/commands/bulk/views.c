@@ -6,6 +6,7 @@
 #include "evidenced/domain/studies/study_patch.h"
 #include "evidenced/records/json.h"
 #include "evidenced/workflow/independence.h"
+#include "evidenced/workflow/operation_view.h"
 
 static struct evd_text field_text(struct evd_arena *arena, const struct evd_study_row *values, size_t field) {
     if (field != EVD_STUDY_YEAR) return evd_study_row_text(values, field);
@@ -100,7 +101,8 @@ static void rows_read(struct evd_call *call) {
 
 static struct evd_outcome rows_refuse(struct evd_call *call) {
     const struct list_rows *state = call->state;
-    const bool is_hidden = evd_operation_may_show_work(call, state->operation) && state->operation->dry_run;
+    const bool is_hidden =
+        evd_operation_may_show_work(call, state->operation) && evd_operation_only_compares(state->operation);
     return is_hidden ? evd_blinded() : evd_view_refuse_missing(call);
 }
 

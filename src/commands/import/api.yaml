@@ -15,7 +15,7 @@ operations:
       If the caller loses the role meanwhile, the import is rolled back.
 
       The same file with the same key is the same operation, and resumes an interrupted one. With a new key it is a new
-      import whose records all match.
+      import whose records all match. If its source and source type are the same too, the PRISMA flow counts them once.
 
       Without identifiers, equal fields suffice for a record from one of this service's exports, and for a study that AddStudies
       or a release before 0.3.0 added. A study that a bulk update has locked is not filled in (`studyLocked`).
@@ -67,7 +67,7 @@ operations:
     response: {items: [{id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, result: added, importId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, source: "Embase, 2026-03-01", place: 2, record: {title: Aspirin in acute stroke, doi: 10.1000/182}, filled: []}], next: null}
 
 queries:
-  findDuplicates: Start a duplicate search together with the last batch, and name it in `duplicateSearchId`. The import first waits for a running search. A dry run starts none.
+  findDuplicates: True unless given. The import waits for a running duplicate search, and starts one with its last batch, which `duplicateSearchId` names. A dry run starts none. With false, its studies are a finding until a search covers them.
   fileName: The file's name, which the operation's report keeps.
   map: "`COLUMN=FIELD`: read this column or tag as that study field, such as `KW=headings`, or skip it with the field `ignore`. May be repeated."
   encoding: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
@@ -123,10 +123,10 @@ types:
       filled: Rows that filled in empty fields of their study; 0 in a dry run.
       fileName: The name that the request gave the file.
       fileDigest: Identifies the file's bytes and the chosen sheet. Absent for imports made before 0.3.0.
-      repeats: A warning, also in a dry run, that the same file was imported before.
+      repeats: Says, also in a dry run, that the same file was imported before.
   earlier_import:
     description: An earlier import of the same file, which was not undone.
-    members: {operationId: The earlier import., requestedAt: When it was requested., sentence: The warning as text.}
+    members: {operationId: The earlier import., requestedAt: When it was requested., sentence: What that means for the PRISMA flow., countedOnce: "It has the same source, so the two count as one search."}
   import_column:
     description: A column or tag of the file.
     members: {column: Its name in the file., field: "The study field it became, or `label`; null when it was not read."}

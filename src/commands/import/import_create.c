@@ -4,6 +4,7 @@
  */
 #include "commands/import/import_file.h"
 #include "commands/import/staging.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/operation_view.h"
 #include "evidenced/workflow/source.h"
 
@@ -66,13 +67,14 @@ static void begin_operation(struct evd_call *call, const struct evd_import_file 
                                       .row_count = file->row_count,
                                       .dry_run = call->options.dry_run,
                                       .skip_refused = call->options.skip_refused,
-                                      .finds_duplicates = evd_call_argument(call, &find_duplicates).number == 1,
+                                      .finds_duplicates = !evd_call_argument(call, &find_duplicates).is_false,
+                                      .counts_file_once = evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS,
                                       .source = call->options.source,
                                       .report = evd_import_file_report(call, file)};
     struct evd_open_operation open = {.base.id = call->made, .operation = call->made, .project = call->ids.project};
     const struct evd_argument name = evd_call_argument(call, &file_name);
     if (name.count > 0) operation.report->file_name = name.texts[0];
-    evd_source_record_import(call, &((const struct upload *)call->parts.state)->history, operation.report);
+    evd_source_record_import(call, &((const struct upload *)call->parts.state)->history, &operation);
     EVD_INSERT_RECORD(call, operation, &operation);
     EVD_INSERT_RECORD(call, open_operation, &open);
     struct evd_operation_view view = evd_operation_view_of(call, &operation);

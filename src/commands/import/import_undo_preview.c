@@ -59,9 +59,8 @@ static void preview_read(struct evd_call *call) {
     if (state->refusal.code != EVD_OK) return;
     evd_reader_begin_long(call);
     struct evd_source_imports *imports = evd_source_imports_read(call);
-    struct evd_source_import *own = evd_source_imports_get(imports, call->ids.operation);
-    own->is_search = false; /* as after the undo */
-    state->view.source = own->name;
+    evd_source_imports_foresee_undo(imports->items, imports->count, call->ids.operation);
+    state->view.source = evd_source_imports_get(imports, call->ids.operation)->name;
     const struct evd_undo_survey *survey =
         request.import->row_count > MOST_SCANNED_ROWS ? survey_read(call, imports) : NULL;
     for (int64_t number = 0; number < request.import->batch_count && state->refusal.code == EVD_OK; number++) {

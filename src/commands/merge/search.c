@@ -209,9 +209,12 @@ static void find_read(struct evd_call *call) {
     EVD_WANT(call, OPERATION_SCOPE, evd_duplicate_search_scope(call), &call->state);
 }
 
+/* Retryable, because every import starts a search, and a script may ask for another right after it. */
 static struct evd_outcome find_refuse(struct evd_call *call) {
     if (call->state == NULL) return evd_ok();
-    return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("A duplicate search is already running in this project."));
+    return (struct evd_outcome){
+        .code = EVD_FENCED,
+        .detail = EVD_TEXT("A duplicate search is running in this project. Try again when it has ended.")};
 }
 
 static void find_derive(struct evd_call *call) {
@@ -221,6 +224,7 @@ static void find_derive(struct evd_call *call) {
 const struct evd_command evd_command_find_duplicates = {
     EVD_DEFINITION_COMMAND("FindDuplicates", "/duplicates/find", find_duplicates_request, operation_view),
     .commit = EVD_COMMIT_OPERATION,
+    .outcomes = EVD_OUTCOMES(EVD_FENCED),
     .read = find_read,
     .refuse = find_refuse,
     .derive = find_derive,

@@ -158,6 +158,32 @@ const struct evd_command evd_command_list_rejected_duplicates = {
     .derive = queue_derive,
 };
 
+/* Batches of studies are no operations, so their studies are counted one by one. Only unsearched ones are read. */
+static int64_t count_unsearched(struct evd_call *call) {
+    const struct evd_unsearched imported = evd_unsearched_read(call);
+    int64_t count = imported.study_count;
+    struct evd_value after = {.kind = EVD_VALUE_TIME};
+    struct evd_scan scan = {.index = EVD_INDEX_all_studies, .descending = true, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    for (bool has_more = true; has_more; scan.after = &after) {
+        if (scan.after != NULL) evd_reader_begin_long(call);
+        const struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        const struct evd_study *const *studies;
+        size_t found;
+        evd_reader_scan(call, &scan, &studies, &found);
+        has_more = found == scan.limit;
+        for (size_t i = 0; i < found; i++) {
+            const struct evd_study *study = studies[i];
+            has_more &= study->added_at > imported.searched_at;
+            count +=
+                study->added_at > imported.searched_at && evd_uuid_is_nil(study->imported_by) && study->origin == NULL;
+            after.i64 = study->added_at;
+            scan.after_id = study->base.id;
+        }
+        evd_reader_scope_end(call, &scope);
+    }
+    return count;
+}
+
 static void count_read(struct evd_call *call) {
     struct evd_duplicate_queue_size *size = EVD_CALL_STATE(call, evd_duplicate_queue_size);
     const struct evd_value queued = {.kind = EVD_VALUE_TEXT,
@@ -170,7 +196,7 @@ static void count_read(struct evd_call *call) {
     evd_reader_fetch(call);
     if (!evd_authority_has(call->membership, call->command->needs)) return;
     if (search != NULL) size->search = search->operation;
-    size->unsearched = evd_unsearched_read(call).study_count;
+    size->unsearched = count_unsearched(call);
     for (bool has_more = true; has_more; scan.after = &after) {
         if (scan.after != NULL) evd_reader_begin_long(call);
         struct evd_reader_scope scope = evd_reader_scope_begin(call);

@@ -76,6 +76,6 @@ types:
       cancelledBy: Who asked to cancel it.
       leaseExpiresAt: Another daemon takes the operation over unless the lease is renewed by then.
       result: Left out for imports.
-      duplicateSearchId: The search that an import with `findDuplicates` started when it succeeded.
+      duplicateSearchId: The search that an import started when it succeeded.
       status: Whether the operation is running, or how it ended.
       undoes: The import or bulk update that it undoes, if any.

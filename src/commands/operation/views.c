@@ -15,9 +15,10 @@ static bool counts_sessions(const struct evd_operation *operation) {
            kind == EVD_OPERATION_GOLD_APPROVAL;
 }
 
-/* Even the status of a colleague's dry run says whether a file agrees with hidden answers, or a hidden form is open. */
+/* Even the status of a colleague's dry run or refused load says whether a file agrees with hidden answers, or a hidden
+ * form is open. */
 static bool is_hidden(const struct evd_call *call, const struct evd_operation *operation, bool hides_votes) {
-    return operation != NULL && operation->dry_run &&
+    return operation != NULL && evd_operation_only_compares(operation) &&
            (evd_operation_may_show_work(call, operation) ||
             (hides_votes && evd_operation_shows_sessions(call, operation)));
 }

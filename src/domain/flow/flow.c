@@ -4,6 +4,7 @@
 #include "domain/flow/flow_tally.h"
 #include "evidenced/base/array.h"
 #include "evidenced/base/sha256.h"
+#include "evidenced/domain/flow/repeated_files.h"
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/studies/link.h"
@@ -48,6 +49,7 @@ struct evd_flow_tally *evd_flow_tally_new(struct evd_arena *arena) {
     tally->arena = arena;
     evd_buffer_init(&tally->entries, arena, EVD_KIB);
     evd_uuid_map_init(&tally->sources, arena, EXPECTED_SOURCES);
+    evd_uuid_map_init(&tally->searched_files, arena, EXPECTED_SOURCES);
     evd_uuid_map_init(&tally->files, arena, EXPECTED_SOURCES);
     evd_uuid_map_init(&tally->studies_by_id, arena, EXPECTED_STUDIES);
     for (size_t i = 0; i < EVD_FLOW_NONE; i++) {
@@ -177,6 +179,8 @@ void evd_flow_add_source(struct evd_flow_tally *tally, const struct evd_import_s
     struct source *counted = source_of(tally, source->base.id);
     *counted = (struct source){.key = key_of_source(source->type),
                                .name = evd_text_copy(tally->arena, source->name),
+                               .type = evd_name_of(source->type.value),
+                               .counts_once = source->counts_once_since != 0,
                                .is_ignored = !evd_flow_counts_source(source)};
     if (!is_previous(tally, source->at)) add_unlisted(tally, counted, unusable, source->skipped);
 }
@@ -229,12 +233,23 @@ static void add_file(struct evd_flow_tally *tally, struct source *source, const 
     }
 }
 
+static bool is_repeat(struct evd_flow_tally *tally, const struct source *source, const struct evd_operation *import) {
+    if (source->is_ignored || import->report == NULL) return false;
+    const struct evd_searched_file file = {.import = import->base.id,
+                                           .digest = import->report->file_digest,
+                                           .source = source->name,
+                                           .type = source->type,
+                                           .counts_once = source->counts_once || import->counts_file_once};
+    return !evd_uuid_is_nil(evd_searched_file_add(&tally->searched_files, file));
+}
+
 void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_operation *operation) {
     if (operation->kind.value != EVD_OPERATION_IMPORT || operation->dry_run) return;
     struct source *source = source_of(tally, operation->base.id);
     if (source->name.size_bytes == 0) source->name = evd_text_copy(tally->arena, operation->source);
     source->is_undone = !evd_flow_counts_import(operation);
     source->is_ignored |= source->is_undone;
+    source->is_ignored |= is_repeat(tally, source, operation);
     tally->is_importing |= operation->status.value == EVD_OPERATION_RUNNING;
     if (is_previous(tally, operation->requested_at)) return;
     add_file(tally, source, operation);

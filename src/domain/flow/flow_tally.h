@@ -14,7 +14,9 @@ enum column { DATABASES, OTHER_METHODS, COLUMNS };
 struct source {
     enum evd_flow_key key;
     struct evd_text name;
-    bool is_ignored; /* an update or an undone import: counts only for studies without another record */
+    struct evd_name type;
+    bool counts_once; /* see repeated_files.h */
+    bool is_ignored;  /* an update, a repeat or an undone import: counts only for studies without another record */
     bool is_undone;
     int64_t records;  /* those that are counted with a study */
     int64_t imported; /* this and the rest: only if its undo was stopped */
@@ -59,7 +61,7 @@ struct evd_flow_tally {
     struct evd_arena *arena;
     struct evd_flow_count counts[EVD_FLOW_NONE];
     struct evd_buffer entries;
-    struct evd_uuid_map sources, files, studies_by_id;
+    struct evd_uuid_map sources, files, searched_files, studies_by_id;
     struct evd_text warnings[MAX_WARNINGS];
     struct evd_flow_warning_key warning_keys[MAX_WARNINGS];
     size_t warning_count;

@@ -1,6 +1,7 @@
 #include "evidenced/domain/flow/sources.h"
 
 #include "evidenced/domain/flow/flow.h"
+#include "evidenced/domain/flow/repeated_files.h"
 #include "evidenced/domain/identity/glossary.h"
 
 #include <stdlib.h>
@@ -43,6 +44,8 @@ struct evd_source_import evd_source_import_of(const struct evd_operation *import
                                       .type = source == NULL || source->type.value == 0 ? evd_name_of(EVD_FROM_DATABASE)
                                                                                         : source->type,
                                       .requested_at = past.requested_at,
+                                      .digest = past.report == NULL ? evd_uuid_nil() : past.report->file_digest,
+                                      .is_refused = import != NULL && import->status.value == EVD_OPERATION_REFUSED,
                                       .is_named = evd_text_trim(name).size_bytes > 0,
                                       .is_search = !is_undone && evd_flow_counts_source(source),
                                       .is_undone = is_undone,
@@ -50,6 +53,30 @@ struct evd_source_import evd_source_import_of(const struct evd_operation *import
                                       .is_undone_since = state.is_undone_since,
                                       .has_lost_records = is_undone || past.is_partly_undone,
                                       .kept_by = has_kept ? remover : NULL};
+}
+
+void evd_source_imports_mark_repeats(struct evd_source_import *imports, size_t count, struct evd_arena *scratch) {
+    struct evd_uuid_map seen = evd_uuid_map_of(scratch, count);
+    for (struct evd_source_import *import = imports; import < imports + count; import++) {
+        if (!import->is_search) continue;
+        const struct evd_searched_file file = {.import = import->id,
+                                               .digest = import->digest,
+                                               .source = import->name,
+                                               .type = import->type,
+                                               .counts_once = import->counts_once};
+        import->repeats = evd_searched_file_add(&seen, file);
+        import->is_search = evd_uuid_is_nil(import->repeats);
+    }
+}
+
+void evd_source_imports_foresee_undo(struct evd_source_import *imports, size_t count, evd_uuid undone) {
+    bool is_replaced = false;
+    for (struct evd_source_import *import = imports; import < imports + count; import++) {
+        if (evd_uuid_equal(import->id, undone)) import->is_search = false;
+        if (is_replaced || !evd_uuid_equal(import->repeats, undone)) continue;
+        import->repeats = evd_uuid_nil();
+        import->is_search = is_replaced = true;
+    }
 }
 
 bool evd_source_import_may_count(const struct evd_source_import *import) {

@@ -92,7 +92,8 @@ static bool is_same_search(const struct evd_protocol_search *earlier, const stru
            later->recorded_at - earlier->recorded_at <= DAY_MS;
 }
 
-static void join(struct evd_protocol_search *search, const struct evd_protocol_search *item, struct evd_arena *arena) {
+void evd_searches_join_two(struct evd_protocol_search *search, const struct evd_protocol_search *item,
+                           struct evd_arena *arena) {
     struct evd_protocol_search joined = *search;
     if (is_bare_step(search) || !adds_nothing(item->details, search->details)) joined = *item;
     joined.recorded_at = search->recorded_at;
@@ -109,7 +110,7 @@ size_t evd_searches_join(struct evd_protocol_search *items, size_t count, struct
         while (at > 0 && !is_same_search(&items[at - 1], &items[i]))
             at--;
         if (at > 0)
-            join(&items[at - 1], &items[i], arena);
+            evd_searches_join_two(&items[at - 1], &items[i], arena);
         else
             items[kept++] = items[i];
     }

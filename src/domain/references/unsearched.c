@@ -7,13 +7,13 @@
 void evd_unsearched_add(struct evd_unsearched *unsearched, const struct evd_operation *operation) {
     if (operation->status.value != EVD_OPERATION_SUCCEEDED) return;
     if (operation->kind.value == EVD_OPERATION_DUPLICATE_SEARCH) {
-        assert(unsearched->import_count == 0);
+        assert(unsearched->all_count == 0);
         if (operation->requested_at > unsearched->searched_at) unsearched->searched_at = operation->requested_at;
         return;
     }
     assert(operation->kind.value == EVD_OPERATION_IMPORT);
     if (operation->dry_run || operation->added == 0 || !evd_uuid_is_nil(operation->undone_by)) return;
-    unsearched->import_count++;
+    unsearched->all_count += operation->added;
     /* An import's own search begins at the instant that it ends. */
     if (operation->finished_at <= unsearched->searched_at) return;
     unsearched->study_count += operation->added;
@@ -22,19 +22,13 @@ void evd_unsearched_add(struct evd_unsearched *unsearched, const struct evd_oper
 
 void evd_unsearched_add_citation(struct evd_unsearched *unsearched, const struct evd_citation *citation) {
     if (!evd_uuid_is_nil(citation->import) || !evd_uuid_equal(citation->base.id, citation->study)) return;
-    if (citation->came_with_project) { /* that file lists each study once, but later records may repeat them */
-        unsearched->import_count += !unsearched->has_origin;
-        unsearched->has_origin = true;
-        return;
-    }
-    unsearched->import_count +=
-        citation->added_at != unsearched->batch_at; /* exact up to 2, which is all that matters */
-    unsearched->batch_at = citation->added_at;
-    if (citation->added_at <= unsearched->searched_at) return;
+    unsearched->all_count++;
+    /* A project's own file lists each study once, but later records may repeat them. */
+    if (citation->came_with_project || citation->added_at <= unsearched->searched_at) return;
     unsearched->study_count++;
     unsearched->digest = evd_made_id("unsearched", unsearched->digest, citation->study, 0);
 }
 
 bool evd_unsearched_is_finding(const struct evd_unsearched *unsearched) {
-    return unsearched->study_count > 0 && unsearched->import_count >= 2;
+    return unsearched->study_count > 0 && unsearched->all_count >= 2;
 }

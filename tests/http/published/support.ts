@@ -6,7 +6,7 @@ import { Caller, type Schemas } from '../support/caller.js';
 import type { Daemon } from '../support/daemon.js';
 import { testData } from '../support/data.js';
 import { reconcile, taskPath } from '../support/gold.js';
-import { answerList, IMPORT_TYPE } from '../support/recipes.js';
+import { confirmedImport } from '../support/recipes.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
 
@@ -30,8 +30,7 @@ export async function importSheet(
   answers: Record<string, string>,
 ) {
   const admin = new Caller(daemon, 'evidenced:create-project');
-  const line = Buffer.from(`${JSON.stringify({ recipes, answers: answerList(answers) })}\n`);
-  const request = { text: Buffer.concat([line, file]), headers: IMPORT_TYPE };
+  const request = await confirmedImport(admin, file, answers, recipes);
   const review = Review.of(daemon, admin, (await body(admin.ask('POST', '/v1/project-imports', request))).id);
   const get = (path: string) => body(admin.get(review.path + path));
   const analyses: Schemas['Analysis'][] = (await get('/analyses')).items;

@@ -33,8 +33,19 @@ export class External {
     return `${this.path}/external-data?${parameters.map((pair) => encodeURIComponent(pair).replace('%3D', '=')).join('&')}`;
   }
 
-  load(lines: string[], ...parameters: string[]) {
-    return summaryOf(this.review.admin.finish(this.loadPath(...parameters), fileOf(lines.join('\n'))));
+  /** Doubts that the parameters leave open are confirmed as the preview reads them. */
+  async load(lines: string[], ...parameters: string[]): ReturnType<typeof summaryOf> {
+    const reply = await this.review.admin.finish(this.loadPath(...parameters), fileOf(lines.join('\n')));
+    const errors: Schemas['ValidationError'][] = reply.json.errors ?? [];
+    const confirmed = errors.flatMap(({ asks }) => (asks?.assumed ? `answer=${asks.id}=${asks.assumed}` : []));
+    return confirmed.length > 0 ? this.load(lines, ...parameters, ...confirmed) : summaryOf(Promise.resolve(reply));
+  }
+
+  /** The ids of the questions for which the load is refused. */
+  async questions(lines: string[], ...parameters: string[]): Promise<string[]> {
+    const path = this.loadPath(...parameters);
+    const problem = await this.review.admin.refused('ValidationFailed', 'POST', path, fileOf(lines.join('\n')));
+    return (problem['errors'] as Schemas['ValidationError'][]).map(({ asks }) => asks!.id);
   }
 
   async adopt(query = '', key = newKey()): Promise<Schemas['OperationView'] & Schemas['AdoptionReport']> {

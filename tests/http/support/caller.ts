@@ -72,6 +72,9 @@ export class Caller {
     const sent = { ...raw, key: raw.key ?? newKey(), headers: { Prefer: 'wait=30', ...raw.headers } };
     let reply: Reply;
     do reply = await this.ask('POST', path, sent); while (reply.status === 202);
+    // An import's work ends with the duplicate search that it starts.
+    const search = reply.json?.duplicateSearchId && `${path.split('/', 4).join('/')}/operations/${reply.json.duplicateSearchId}`;
+    while (search && (await this.get(search, { Prefer: 'wait=30' })).json.status === 'running');
     return reply;
   }
 

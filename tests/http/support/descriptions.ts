@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { Caller, type Schemas } from './caller.js';
 import type { Daemon } from './daemon.js';
-import { answerList, withLine } from './recipes.js';
+import { confirmedImport } from './recipes.js';
 import { body } from './screening.js';
 
 type Result = Schemas['AnalysisResult'];
@@ -14,7 +14,7 @@ export async function describedImport(
   recipes?: Schemas['Recipe'][],
 ) {
   const admin = new Caller(daemon, 'evidenced:create-project');
-  const file = withLine({ recipes, answers: answerList(answers) }, text);
+  const file = await confirmedImport(admin, text, answers, recipes);
   const { id } = await body(admin.ask('POST', '/v1/project-imports', file));
   const path = `/v1/projects/${id}`;
   const get = (rest: string) => body(admin.get(path + rest));

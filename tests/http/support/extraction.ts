@@ -48,6 +48,7 @@ export class Extraction {
     ).id;
     await body(review.admin.post(`${review.path}/forms/${review.form}/publications`, { baseVersion: 2 }));
     await review.addStudies(Array.from({ length: count }, (_, at) => ({ title: `${at}` })));
+    await body(review.admin.finish(`${review.path}/duplicates/find`, { body: {} }));
     const made = new Extraction(
       review,
       [await review.member('reviewer'), await review.member('reviewer')],

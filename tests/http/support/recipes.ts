@@ -1,5 +1,6 @@
 // A file with its recipes and answers, and a sheet whose headings say nothing.
-import type { Schemas } from './caller.js';
+import type { Caller, Schemas } from './caller.js';
+import { body } from './screening.js';
 
 export const IMPORT_TYPE = { 'Content-Type': 'application/vnd.evidenced.import' };
 
@@ -10,6 +11,41 @@ export const withLine = (line: object, file: string) => ({
 
 export const answerList = (answers: Record<string, string>) =>
   Object.entries(answers).map(([id, value]) => ({ id, value }));
+
+type Question = Schemas['FileQuestion'];
+
+/** The answers, and for each further doubt that stops the import the one by which the preview reads the file. */
+export async function withDoubtsConfirmed(
+  answers: Record<string, string>,
+  preview: (answers: Record<string, string>) => Promise<{ ready: boolean; questions: Question[] }>,
+): Promise<Record<string, string>> {
+  const { ready, questions } = await preview(answers);
+  const doubts = ready
+    ? []
+    : questions.filter(({ id, doubt, answer }) => doubt && answer && !(id in answers) && id !== 'recipes');
+  if (doubts.length === 0) return answers;
+  const confirmed = Object.fromEntries(doubts.map(({ id, answer }) => [id, answer!]));
+  return withDoubtsConfirmed({ ...answers, ...confirmed }, preview);
+}
+
+/** The request of a project's import that confirms whatever its preview assumes. */
+export async function confirmedImport(
+  admin: Caller,
+  file: string | Uint8Array,
+  given: Record<string, string> = {},
+  recipes?: object[],
+) {
+  const request = (answers: Record<string, string>) => ({
+    text: Buffer.concat([
+      Buffer.from(`${JSON.stringify({ recipes, answers: answerList(answers) })}\n`),
+      Buffer.from(file),
+    ]),
+    headers: IMPORT_TYPE,
+  });
+  const preview = (answers: Record<string, string>) =>
+    body(admin.ask('POST', '/v1/project-imports/preview', request(answers)));
+  return request(await withDoubtsConfirmed(given, preview));
+}
 
 export const UNNAMED = `Qa,Qb,Qc,Qd,Qe,Qf,Qg,Qh
 Lund 2020,yes,6,4,50,8,4,50

@@ -3,9 +3,9 @@ import { body } from './screening.js';
 
 export const importText = (review: Review, text: string) =>
   body(
-    review.admin.ask('POST', `${review.path}/imports`, {
+    review.admin.finish(`${review.path}/imports`, {
       text,
-      headers: { 'Content-Type': 'application/octet-stream', Prefer: 'wait=30' },
+      headers: { 'Content-Type': 'application/octet-stream' },
     }),
   );
 

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { Caller, type Schemas } from './caller.js';
 import type { Daemon } from './daemon.js';
 import { reconcile, taskPath } from './gold.js';
+import { answerList, withDoubtsConfirmed } from './recipes.js';
 import { complete } from './results.js';
 import { Review } from './review.js';
 import { body } from './screening.js';
@@ -30,11 +31,15 @@ export function revManFile(plots: Plot[], attributes = ''): string {
     </STUDIES_AND_REFERENCES><ANALYSES_AND_DATA>${plots.map(comparison).join('')}</ANALYSES_AND_DATA></COCHRANE_REVIEW>`;
 }
 
+/** A doubt that `answers` leave open is confirmed as the preview reads it. */
 export async function importFile(daemon: Daemon, text: string | Uint8Array, answers: Record<string, string> = {}) {
   const admin = new Caller(daemon, 'evidenced:create-project');
-  const query = encodeURIComponent(JSON.stringify(Object.entries(answers).map(([id, value]) => ({ id, value }))));
   const file = { text, headers: { 'Content-Type': 'application/octet-stream' } };
-  const { id } = await body(admin.ask('POST', `/v1/project-imports?answers=${query}`, file));
+  const send = (path: string, given: Record<string, string>) =>
+    admin.ask('POST', `${path}?answers=${encodeURIComponent(JSON.stringify(answerList(given)))}`, file);
+  const confirmed = () => withDoubtsConfirmed(answers, (given) => body(send('/v1/project-imports/preview', given)));
+  const first = await send('/v1/project-imports', answers);
+  const { id } = first.status === 200 ? first.json : await body(send('/v1/project-imports', await confirmed()));
   const review = Review.of(daemon, admin, id);
   const get = (path: string) => body(admin.get(review.path + path));
   const stages: Schemas['StageView'][] = (await get('/stages')).items;

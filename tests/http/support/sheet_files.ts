@@ -48,6 +48,7 @@ export function withoutHeadings(name: string, headings: string[]): string {
 }
 
 export type Report = Schemas['ProjectImportReport'];
+type Question = Report['questions'][number];
 const listOf = (answers: Answers) => Object.entries(answers).map(([id, value]) => ({ id, value }));
 
 /** With the file's recipes and answers in a line before it. */
@@ -60,14 +61,25 @@ export function previewOf(daemon: Daemon, content: string | Uint8Array, line: ob
 /** Answers only what is asked, by the question's id or its part before the colon. Lower is better unless told. */
 async function answersTo(daemon: Daemon, content: string | Uint8Array, known: Answers, expected: Expected) {
   const given = { ...expected.answers };
-  const knows: Answers = { direction: 'lower', recipes: 'confirm', ...known };
+  const knows: Answers = { direction: 'lower', recipes: 'confirm', baselines: 'final', ...known };
   for (;;) {
     const report = await previewOf(daemon, content, { answers: listOf(given) });
     const open = report.questions.filter((question) => question.open);
     if (open.length === 0) return { given, report };
-    const answerTo = ({ id, proposal }: Report['questions'][number]) =>
+    const answerTo = ({ id, proposal }: Question) =>
       knows[id] ?? knows[id.split(':')[0]!] ?? (expected.trusting ? proposal : undefined);
-    const answerable = open.filter((question) => !(question.id in given) && answerTo(question) !== undefined);
+    const isAnswerable = (question: Question) => !(question.id in given) && answerTo(question) !== undefined;
+    const answerable = open.filter(isAnswerable);
+    // Asked about the columns in which rows differ, she first corrects those that are more than a description.
+    const differing = open.find(({ id }) => id.startsWith('differences'));
+    if (differing) {
+      const listed = new Set(report.differences?.map(({ questionId }) => questionId));
+      const corrected = report.questions.filter((each) => listed.has(each.id) && isAnswerable(each));
+      for (const question of corrected) given[question.id] = answerTo(question)!;
+      if (corrected.length === 0 && answerable.every((each) => each === differing)) given[differing.id] = 'describe';
+      for (const question of answerable) if (question !== differing) given[question.id] = answerTo(question)!;
+      continue;
+    }
     assert.ok(answerable.length > 0, `no answer to: ${open.map(({ id, text }) => `${id} (${text})`).join(', ')}`);
     for (const question of answerable) given[question.id] = answerTo(question)!;
   }
@@ -110,9 +122,19 @@ function withNonsense(content: string | Uint8Array, { tables, recipes, recipeRes
 
 async function checkRecipes(daemon: Daemon, content: string | Uint8Array, report: Report) {
   const resultsOf = ({ ready, counts, analyses }: Report) => ({ ready, results: counts.results, analyses });
-  const line = { recipes: report.recipes, answers: report.recipeAnswers };
-  assert.deepEqual(resultsOf(await previewOf(daemon, content, line)), resultsOf(report));
-  const blind = await previewOf(daemon, withNonsense(content, report), line);
+  // A column that the headings knew to be redundant, such as the template's `resultArm`, is a description to a recipe.
+  const answers = [...(report.recipeAnswers ?? []), { id: 'differences', value: 'describe' }];
+  const line = { recipes: report.recipes, answers };
+  const again = await previewOf(daemon, content, line);
+  assert.deepEqual(
+    again.questions.filter(({ open }) => open),
+    [],
+  );
+  assert.deepEqual(resultsOf(again), resultsOf(report));
+  const blind = await previewOf(daemon, withNonsense(content, report), {
+    ...line,
+    answers: [...answers, { id: 'changed', value: 'right' }],
+  });
   assert.ok(blind.tables.some(({ columns }) => columns.some(({ heading }) => heading.startsWith('Zq'))));
   assert.deepEqual(resultsOf(blind), resultsOf(report));
 }

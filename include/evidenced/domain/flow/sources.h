@@ -1,8 +1,8 @@
 /*
  * The sources that found a study. Pure.
  *
- * This is the PRISMA flow's rule for one study: every record of a search counts. A record of an update or of an undone
- * import does not, unless it added the study and no search found that. A record that came with an
+ * This is the PRISMA flow's rule for one study: every record of a search counts. A record of an update, of a repeated
+ * file or of an undone import does not, unless it added the study and no search found that. A record that came with an
  * imported review never counts.
  */
 #ifndef EVIDENCED_DOMAIN_FLOW_SOURCES_H
@@ -16,7 +16,11 @@ struct evd_source_import {
     struct evd_text name; /* as the flow prints it */
     struct evd_name type; /* a source_type */
     int64_t requested_at;
+    evd_uuid digest;  /* of its file; nil: unknown */
+    evd_uuid repeats; /* the import of the same file and source that counts in its place; nil: none */
     bool is_named, is_search;
+    bool counts_once;      /* see repeated_files.h */
+    bool is_refused;       /* by now, whatever the time that was asked for */
     bool is_undone;        /* or rolled back */
     bool is_being_undone;  /* its undo had not ended */
     bool is_undone_since;  /* as in evd_undo_state */
@@ -45,6 +49,12 @@ struct evd_undo_state evd_undo_state_at(const struct evd_operation *import, cons
  */
 struct evd_source_import evd_source_import_of(const struct evd_operation *import,
                                               const struct evd_import_source *source, struct evd_undo_state state);
+
+/** Takes the imports, oldest first, that repeat an earlier one's file and source for no searches. */
+void evd_source_imports_mark_repeats(struct evd_source_import *imports, size_t count, struct evd_arena *scratch);
+
+/** Changes the imports to what they will be once `undone` is undone: its first repeat counts in its place. */
+void evd_source_imports_foresee_undo(struct evd_source_import *imports, size_t count, evd_uuid undone);
 
 /** False for an import whose undo has ended and kept nothing. */
 bool evd_source_import_may_count(const struct evd_source_import *import);

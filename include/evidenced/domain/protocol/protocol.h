@@ -29,6 +29,10 @@ bool evd_step_has_search(const struct evd_external_step *step);
  */
 size_t evd_searches_join(struct evd_protocol_search *items, size_t count, struct evd_arena *arena);
 
+/** Makes a later item part of the search. The search takes its id and details if those say more. */
+void evd_searches_join_two(struct evd_protocol_search *search, const struct evd_protocol_search *item,
+                           struct evd_arena *arena);
+
 /**
  * Is the search dated within the time of the previous version, which ends at `previous_end_ms`? That is before the day
  * on which it was saved. If its only search is that of an imported file, it is up to the date that the file gives.

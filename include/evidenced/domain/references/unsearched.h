@@ -5,12 +5,10 @@
 #include "evidenced/records/dictionary.h"
 
 struct evd_unsearched {
-    int64_t searched_at;  /* when the latest successful search began; 0: never */
-    int64_t import_count; /* that added studies and were not undone, searched or not */
-    int64_t study_count;  /* added by the imports that ended after `searched_at` */
-    int64_t batch_at;     /* when the last counted batch of studies was added */
-    bool has_origin;      /* the file that the project was imported from is counted */
-    evd_uuid digest;      /* of those imports */
+    int64_t searched_at; /* when the latest successful search began; 0: never */
+    int64_t all_count;   /* the studies that were added and not undone, searched or not */
+    int64_t study_count; /* added by the imports that ended after `searched_at` */
+    evd_uuid digest;     /* of those imports */
 };
 
 /** Count a search or an import into a zeroed struct: first the searches, then the imports in a stable order. */
@@ -19,7 +17,7 @@ void evd_unsearched_add(struct evd_unsearched *unsearched, const struct evd_oper
 /** Then count each citation, in a stable order. A batch of studies is no operation, but counts like an import. */
 void evd_unsearched_add_citation(struct evd_unsearched *unsearched, const struct evd_citation *citation);
 
-/** Do the checks report it? Not for a single file, which is often deduplicated elsewhere. */
+/** Do the checks report it? Not for a project's only study. */
 bool evd_unsearched_is_finding(const struct evd_unsearched *unsearched);
 
 #endif

@@ -30,7 +30,7 @@ operations:
     description: |
       Stores what the preview shows: studies, exclusions, final answers and analyses. The caller becomes administrator and reviewer.
       Nobody sees the project until it is complete. After a failure, the same request with the same key goes on where it stopped.
-      `Malformed` while the preview is not `ready`. A doubt without an answer does not stop it, but leaves its analyses `unconfirmed`.
+      `Malformed` while the preview is not `ready`. The doubts `recipes` and `better` change no number, so they only leave their analyses `unconfirmed`.
 
       A name of more than 360 bytes is shortened, and ends in a code of the whole name, so two names stay two. A study that awaits
       classification or is ongoing is included by its abstract and undecided at full text.
@@ -77,7 +77,7 @@ types:
       name: The project's name.
       title: "The review's title, if the file has one."
       doi: The review's DOI.
-      ready: "It can be imported: no question other than a doubt is open, and there is no obstacle."
+      ready: "It can be imported: no question that can change a number is open, and there is no obstacle."
       obstacle: "Why it cannot be imported, such as a limit that it exceeds."
       counts: How much was read.
       questions: "What the file does not say, and the readings that can be corrected."
@@ -180,7 +180,7 @@ types:
     description: How a load would read its file as a table of results.
     members:
       isResults: The same load would read it so. Otherwise it is loaded by its columns, unless recipes are sent.
-      ready: "It is read so, no question other than a doubt is open, and there is no obstacle. A dry run then checks the rows."
+      ready: "It is read so, no question that can change a number is open, and there is no obstacle. A dry run then checks the rows."
       obstacle: Why it cannot be read as a table of results.
       questions: "What the file does not say, and the readings that can be corrected."
       tables: How each sheet was read.
@@ -209,8 +209,8 @@ types:
       text: The question.
       options: The possible answers. Any text if there are none.
       answer: "The answer in force, given or read from the file."
-      open: "Nobody has answered it, and the file does not settle it. Unless it is a doubt, it must be answered before the import."
-      doubt: "It is open, but the file can be imported. It is then read by `answer`, and the analyses that it concerns are `unconfirmed`."
+      open: "Nobody has answered it, and the file does not settle it. It must be answered before the import, unless it is a doubt that changes no number."
+      doubt: "It is open, and the preview reads the file by `answer` meanwhile."
       proposal: The likeliest answer to a doubt. Absent if a person has to choose.
       outcome: The only outcome that a doubt concerns. Absent if it may concern any.
   file_option:

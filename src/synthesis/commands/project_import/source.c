@@ -8,6 +8,7 @@
 #include "evidenced/records/level.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
+#include "evidenced/synthesis/domain/imported/questions.h"
 #include "evidenced/synthesis/domain/imported/scope.h"
 #include "evidenced/synthesis/formats/input/imported_review.h"
 #include "evidenced/workflow/import_line.h"
@@ -154,12 +155,16 @@ struct evd_outcome evd_review_source_refuse_unready(const struct evd_review_sour
     evd_buffer_add_text(&detail, EVD_TEXT("Nothing was imported, because the file leaves questions open."));
     for (const struct evd_imported_question *each = review->questions;
          each < review->questions + review->question_count; each++)
-        if (each->is_open && ++open <= NAMED_QUESTIONS)
+        if (evd_imported_question_stops(each) && ++open <= NAMED_QUESTIONS)
             evd_buffer_print(&detail, " " EVD_TEXT_FMT " (" EVD_TEXT_FMT ")",
                              EVD_TEXT_ARG(evd_text_cut(each->text, QUESTION_BYTES)),
                              EVD_TEXT_ARG(evd_text_cut(each->id, QUESTION_BYTES)));
     if (open > NAMED_QUESTIONS) evd_buffer_print(&detail, " The preview lists %zu more.", open - NAMED_QUESTIONS);
-    if (open > 0) return (struct evd_outcome){.code = EVD_MALFORMED, .detail = evd_buffer_text(&detail)};
+    if (open > 0)
+        return (struct evd_outcome){.code = EVD_MALFORMED,
+                                    .detail = evd_buffer_text(&detail),
+                                    .advice =
+                                        "The preview has each question's options. Send the chosen ones in `answers`."};
     if (source->project->obstacle.size_bytes == 0) return evd_ok();
     return (struct evd_outcome){.code = EVD_MALFORMED, .detail = source->project->obstacle};
 }

@@ -49,6 +49,7 @@ static struct evd_imported_question ask(const struct evd_review_file *file, stru
         .options = options,
         .option_count = EVD_COUNT_OF(options),
         .is_doubt = true,
+        .changes_no_number = true,
         .outcome = outcome->name};
     for (size_t i = 0; i < file->choice_count; i++) {
         if (!evd_text_equal_ignoring_case(file->choices[i].id, question.id)) continue;

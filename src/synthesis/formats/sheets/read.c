@@ -70,7 +70,7 @@ static bool take_proposal(struct evd_sheet_reader *reader, struct evd_result_she
         show_unread(reader, sheet, NULL, view);
         return false;
     }
-    if (evd_sheet_has_sent_recipes(reader) && evd_sheet_seems_to_have_results(reader, sheet, header)) {
+    if (!evd_sheet_is_proposing(reader) && evd_sheet_seems_to_have_results(reader, sheet, header)) {
         evd_sheet_omit(reader, sheet, NULL, "No recipe reads its results.");
         show_unread(reader, sheet, &header, view);
         return false;
@@ -84,7 +84,7 @@ static bool take_proposal(struct evd_sheet_reader *reader, struct evd_result_she
     evd_sheet_assign_roles(reader, sheet);
     evd_sheet_settle_marks(reader, sheet);
     evd_sheet_group_columns(reader, sheet);
-    if (evd_sheet_has_sent_recipes(reader)) sheet->draft_count = 0;
+    if (!evd_sheet_is_proposing(reader)) sheet->draft_count = 0;
     return true;
 }
 
@@ -95,7 +95,7 @@ static void read_layouts(struct evd_sheet_reader *reader) {
         struct evd_result_sheet *sheet = &reader->sheets[at];
         struct evd_imported_table view = evd_sheet_view_rows(reader, sheet);
         struct evd_recipes recipes = {0};
-        if (evd_sheet_has_sent_recipes(reader)) recipes = evd_sheet_sent_recipes(reader, sheet);
+        if (!evd_sheet_is_proposing(reader)) recipes = evd_sheet_sent_recipes(reader, sheet);
         if (recipes.count > 0)
             evd_sheet_lay_out_for(reader, sheet, recipes);
         else if (take_proposal(reader, sheet, view))
@@ -116,7 +116,7 @@ static void read_layouts(struct evd_sheet_reader *reader) {
     }
     reader->sheets = passes.items;
     reader->sheet_count = passes.count;
-    if (!evd_sheet_has_sent_recipes(reader)) evd_sheet_finish_proposals(reader);
+    if (evd_sheet_is_proposing(reader)) evd_sheet_finish_proposals(reader);
 }
 
 /* Any answer leaves it open: only the columns' meanings can close it. */
@@ -136,11 +136,11 @@ static void read_sheets(struct evd_sheet_reader *reader) {
         struct evd_result_sheet *sheet = &reader->sheets[at];
         if (sheet->block_count == 0 && !sheet->has_bias) continue;
         has_data = true;
-        if (!evd_sheet_has_sent_recipes(reader)) evd_sheet_ask_about_lone_arm(reader, sheet);
+        if (evd_sheet_is_proposing(reader)) evd_sheet_ask_about_lone_arm(reader, sheet);
         if (names_studies(sheet)) {
             evd_sheet_read_rows(reader, sheet, true);
             evd_sheet_find_differences(reader, sheet);
-        } else if (evd_sheet_has_sent_recipes(reader)) {
+        } else if (!evd_sheet_is_proposing(reader)) {
             evd_sheet_omit(reader, sheet, NULL, "No column names the studies.");
         } else {
             ask_for_columns(reader, sheet, "the studies’ names", "");
@@ -152,8 +152,7 @@ static void read_sheets(struct evd_sheet_reader *reader) {
         if (sheet->block_count > 0 || sheet->has_bias) continue;
         if (!names_studies(sheet))
             evd_sheet_omit(reader, sheet, NULL, "No column names the studies.");
-        else if (evd_sheet_has_sent_recipes(reader) &&
-                 !evd_sheet_names_known_study(reader, sheet)) /* such as a codebook */
+        else if (!evd_sheet_names_known_study(reader, sheet)) /* such as a codebook */
             evd_sheet_omit(reader, sheet, NULL, "No row names a study of the results.");
         else
             evd_sheet_read_rows(reader, sheet, false);
@@ -192,7 +191,6 @@ static void ask_for_directions(struct evd_sheet_reader *reader) {
                                       .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": is lower or higher better?",
                                                              EVD_TEXT_ARG(outcome->name)),
                                       OPTIONS(options),
-                                      .is_doubt = evd_sheet_is_newly_read(reader, outcome->name),
                                       .outcome = outcome->name});
         if (equals(answer, "lower")) outcome->better = EVD_BENEFIT_LOWER;
         if (equals(answer, "higher")) outcome->better = EVD_BENEFIT_HIGHER;
@@ -340,9 +338,9 @@ static void read_tables(struct evd_sheet_reader *reader) {
 }
 
 static void read_file(struct evd_sheet_reader *reader) {
-    if (evd_sheet_has_sent_recipes(reader) && !read_sent_recipes(reader)) return;
+    if (!evd_sheet_is_proposing(reader) && !read_sent_recipes(reader)) return;
     evd_sheet_load(reader);
-    if (evd_sheet_has_sent_recipes(reader) && !reader->source->failed) evd_sheet_split_for_recipes(reader);
+    if (!evd_sheet_is_proposing(reader) && !reader->source->failed) evd_sheet_split_for_recipes(reader);
     if (reader->source->failed) return;
     read_tables(reader);
     if (reader->source->failed && reader->file->shows_cells && reader->review.table_count > 0) stop_at_obstacle(reader);

@@ -42,20 +42,6 @@ size_t *evd_sheet_position(struct evd_sheet_reader *reader, struct evd_sheet_nam
     return evd_sheet_numbered_position(reader, index, (const size_t[]){0}, 1, names, count);
 }
 
-/* Release 0.6.0 cut a name at 100 bytes and a heading at 200, and scripts still answer with what it showed. */
-static bool is_cut_from(struct evd_text given, struct evd_text name) {
-    enum { RELEASED_NAME_BYTES = 100, RELEASED_HEADING_BYTES = 200 };
-    return evd_text_equal_ignoring_case(strip(given), strip(evd_text_cut(name, RELEASED_NAME_BYTES))) ||
-           evd_text_equal_ignoring_case(strip(given), strip(evd_text_cut(name, RELEASED_HEADING_BYTES)));
-}
-
-static bool names_question(struct evd_text given, struct evd_text id, bool may_be_cut) {
-    const size_t start = until(id, ":").size_bytes + 1;
-    if (!may_be_cut) return evd_text_equal_ignoring_case(given, id);
-    return evd_text_equal_ignoring_case(head(given, start), head(id, start)) &&
-           is_cut_from(tail(given, start), tail(id, start));
-}
-
 /* Answers about an outcome still hold when a person renames it, or its sheet's name is added. Otherwise empty. */
 static struct evd_text former_name(const struct evd_sheet_reader *reader, struct evd_text name) {
     if (reader->renamed_to.size_bytes > 0 && evd_text_equal(name, reader->renamed_to) &&
@@ -76,19 +62,14 @@ struct evd_text evd_sheet_choice(const struct evd_sheet_reader *reader, struct e
     const struct evd_text former = name.size_bytes == 0 ? id
                                                         : evd_text_print(reader->arena, EVD_TEXT_FMT ":" EVD_TEXT_FMT,
                                                                          EVD_TEXT_ARG(topic), EVD_TEXT_ARG(name));
-    const struct evd_text ids[] = {id, former, id, topic};
-    const size_t cut_pass = 2;
+    const struct evd_text ids[] = {id, former, topic};
     for (size_t pass = 0; pass < EVD_COUNT_OF(ids); pass++)
         for (size_t i = 0; i < reader->file->choice_count; i++)
-            if (names_question(reader->file->choices[i].id, ids[pass], pass == cut_pass)) {
+            if (evd_text_equal_ignoring_case(strip(reader->file->choices[i].id), ids[pass])) {
                 reader->is_choice_used[i] = true;
                 return strip(reader->file->choices[i].value);
             }
     return (struct evd_text){0};
-}
-
-bool evd_sheet_is_newly_read(struct evd_sheet_reader *reader, struct evd_text outcome) {
-    return *evd_sheet_position(reader, &reader->positions.newly_read, &outcome, 1) != EVD_IMPORTED_NONE;
 }
 
 const struct evd_text *evd_sheet_asked(struct evd_sheet_reader *reader, struct evd_text id) {
@@ -106,8 +87,10 @@ struct evd_text evd_sheet_ask(struct evd_sheet_reader *reader, struct evd_import
     const struct evd_text given = evd_sheet_choice(reader, question.id);
     if (given.size_bytes > 0)
         question.answer = question.option_count == 0 ? evd_sheet_name(reader, given) : EVD_TEXT("");
-    for (size_t i = question.option_count; given.size_bytes > 0 && i-- > 0;)
-        if (is_cut_from(given, question.options[i].value)) question.answer = question.options[i].value;
+    /* A long name is offered shortened, and may be answered as the file has it. */
+    for (size_t i = 0; i < question.option_count && given.size_bytes > EVD_SHEET_NAME_BYTES; i++)
+        if (evd_text_equal(question.options[i].value, evd_sheet_name(reader, given)))
+            question.answer = question.options[i].value;
     for (size_t i = 0; i < question.option_count && given.size_bytes > 0; i++)
         if (evd_text_equal_ignoring_case(question.options[i].value, given)) question.answer = question.options[i].value;
     /* Recipes that are sent back have the outcome's present name. */

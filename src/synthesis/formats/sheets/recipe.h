@@ -88,10 +88,9 @@ struct evd_recipe {
     size_t made_for_count;
 
     /* Not part of the format. */
-    size_t number;                  /* among those of its file, from 0 */
-    struct evd_text likely_outcome; /* proposed as the answer to `outcome` */
-    struct evd_text former_outcome; /* the name under which scripts still answer about it */
-    bool is_newly_read;
+    size_t number;                                /* among those of its file, from 0 */
+    struct evd_text likely_outcome;               /* proposed as the answer to `outcome` */
+    struct evd_text former_outcome;               /* the name under which scripts still answer about it */
     struct evd_text given_outcome;                /* that answer, once a row has needed it */
     bool has_named_rows;                          /* and whether other rows did not */
     bool repeats_other;                           /* an earlier recipe has taken some of its results */

@@ -128,7 +128,7 @@ struct evd_sheet_names {
 
 /* What the reader has met so far. Each leads to an index or a count, or only marks its names as seen. */
 struct evd_sheet_positions {
-    struct evd_sheet_names newly_read, outcome_name, paired_by_order, question, row_with_result, study;
+    struct evd_sheet_names outcome_name, paired_by_order, question, row_with_result, study;
     /* Each of these belongs to one file. */
     struct evd_sheet_names arm, control_option, outcome, result;                              /* arms.c */
     struct evd_sheet_names compared_in;                                                       /* controls.c */
@@ -235,9 +235,6 @@ struct evd_text evd_sheet_ask_at(struct evd_sheet_reader *reader, const struct e
                                  struct evd_imported_question question, const char *format, ...)
     __attribute__((format(printf, 6, 7)));
 
-/** Is it an outcome that an earlier release did not read, so that no script answers the questions about it? */
-bool evd_sheet_is_newly_read(struct evd_sheet_reader *reader, struct evd_text outcome);
-
 /** The answer to a question that has been asked; NULL otherwise. It saves building the question for each row. */
 const struct evd_text *evd_sheet_asked(struct evd_sheet_reader *reader, struct evd_text id);
 
@@ -266,9 +263,9 @@ bool evd_sheet_has_room(struct evd_sheet_reader *reader, size_t count, size_t li
 /** On one line, and made to fit EVD_SHEET_NAME_BYTES. Empty for a missing value. */
 struct evd_text evd_sheet_name(const struct evd_sheet_reader *reader, struct evd_text text);
 
-/** Are the recipes a person's, and not the headings'? */
-static inline bool evd_sheet_has_sent_recipes(const struct evd_sheet_reader *reader) {
-    return reader->file->recipes != NULL;
+/** Do the headings propose the recipes, because the request has none? Applying them must not depend on this. */
+static inline bool evd_sheet_is_proposing(const struct evd_sheet_reader *reader) {
+    return reader->file->recipes == NULL;
 }
 
 /* grid.c: fills `sheets`. */

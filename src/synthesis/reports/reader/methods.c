@@ -17,6 +17,7 @@
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/ranking_rows.h"
 #include "evidenced/workflow/screening_history.h"
+#include "evidenced/workflow/study_sources.h"
 #include "evidenced/workflow/tasks.h"
 #include "synthesis/reports/reader/parts.h"
 #include "synthesis/reports/reader/readings.h"
@@ -507,29 +508,14 @@ static void add_extractions(struct evd_call *call, const struct evd_report_metho
 
 /* Imports. */
 
-static void add_imports(struct evd_call *call, struct evd_report *report, const struct evd_batch *batch) {
-    int64_t end_ms = evd_stamp_ms(report->request.flow_time.searches);
-    struct {
-        const struct evd_operation *import, *undo;
-        const struct evd_import_source *source;
-    } reads[EVD_BATCH_RECORDS];
-    size_t count = 0;
-    for (size_t i = 0; i < batch->count; i++) {
-        const struct evd_operation *import = batch->records[i];
-        if (import->kind.value != EVD_OPERATION_IMPORT) continue;
-        if (import->requested_at <= report->counted.previous_end_ms || import->requested_at > end_ms) continue;
-        EVD_WANT(call, IMPORT_SOURCE, import->base.id, &reads[count].source);
-        EVD_WANT(call, OPERATION, import->undone_by, &reads[count].undo);
-        reads[count++].import = import;
-    }
-    evd_reader_fetch(call);
-    for (size_t i = 0; i < count; i++) {
-        const struct evd_operation *import = reads[i].import;
-        if (import->dry_run || import->status.value == EVD_OPERATION_REFUSED) continue;
-        const struct evd_source_import past =
-            evd_source_import_of(import, reads[i].source, evd_undo_state_read(call, import, reads[i].undo, end_ms));
-        evd_methods_add_import(&report->methods, past.name, evd_day_in_words(import->requested_at, report->totals),
-                               !past.is_search, report->totals);
+static void add_imports(struct evd_call *call, struct evd_report *report) {
+    const struct evd_source_imports *imports =
+        evd_source_imports_read_at(call, report->request.flow_time.searches, report->totals);
+    for (size_t i = 1; i < imports->count; i++) {
+        const struct evd_source_import *import = &imports->items[i];
+        if (import->is_refused || import->requested_at <= report->counted.previous_end_ms) continue;
+        evd_methods_add_import(&report->methods, import->name, evd_day_in_words(import->requested_at, report->totals),
+                               !import->is_search, report->totals);
     }
 }
 
@@ -540,8 +526,7 @@ void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods 
     report->methods.flow = report->counted.flow;
     report->methods.previous_end_ms = report->counted.previous_end_ms;
     report->methods.model_runs = evd_reported_runs_read(call, report->workflow, report->request.stamp, report->totals);
-    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_operations); evd_batch_next(call, &batch);)
-        add_imports(call, report, &batch);
+    add_imports(call, report);
     if (report->form_count > 0) read_exposures(call, draft);
     for (size_t form = 0; form < report->form_count; form++)
         add_extractions(call, draft, form);

@@ -27,11 +27,24 @@ static void set_source(const struct evd_protocol_reading *reading, struct evd_pr
     item->source_type = evd_name_of(type.value == 0 ? EVD_FROM_DATABASE : type.value);
 }
 
-static void add_import(struct evd_protocol_reading *reading, const struct evd_source_import *import,
-                       struct evd_buffer *items) {
+static struct evd_protocol_search import_item(const struct evd_protocol_reading *reading,
+                                              const struct evd_source_import *import) {
     struct evd_protocol_search item = item_of(reading, import->id, EVD_SEARCH_OF_IMPORT, import->requested_at);
     set_source(reading, &item, import->is_named ? import->name : (struct evd_text){0}, import->type);
     item.imports = (struct evd_uuids){evd_arena_copy(reading->kept, &item.id, sizeof item.id), 1};
+    return item;
+}
+
+/* A repeated file is part of the search that first brought it, so the details that were entered for it are kept. */
+static void add_import(const struct evd_protocol_reading *reading, const struct evd_source_import *import,
+                       struct evd_buffer *items) {
+    const struct evd_protocol_search item = import_item(reading, import);
+    struct evd_protocol_search *listed = (struct evd_protocol_search *)items->bytes;
+    for (size_t i = 0; !evd_uuid_is_nil(import->repeats) && i < items->size_bytes / sizeof item; i++) {
+        if (!evd_uuid_equal(listed[i].imports.items[0], import->repeats)) continue;
+        evd_searches_join_two(&listed[i], &item, reading->kept);
+        return;
+    }
     evd_buffer_add(items, &item, sizeof item);
 }
 
@@ -44,7 +57,7 @@ static bool is_imported_again(const struct evd_source_imports *imports, const st
 /* An undone import is listed while the flow counts a study that the undo kept, unless a later import replaces it. */
 static bool is_listed(const struct evd_protocol_reading *reading, struct evd_source_imports *imports,
                       const struct evd_source_import *import) {
-    if (import->is_search) return true;
+    if (import->is_search || !evd_uuid_is_nil(import->repeats)) return true;
     if (import->kept_by == NULL || import->type.value == EVD_FROM_UPDATE || is_imported_again(imports, import))
         return false;
     return evd_undone_import_counts(reading->call, imports, import, reading->kept);

@@ -2,7 +2,7 @@
 import type { Recipe } from '@evidenced/client';
 import { tidied } from './edits';
 import { answersOf, kindOf, type Answers, type Report } from './report';
-import { isConfirmable, resultsOf, signatureOf, type Result } from './results';
+import { isConfirmable, isShownByResults, resultsOf, signatureOf, type Result } from './results';
 
 export type Choices = {
   /** Absent while the proposed recipes are unchanged. */
@@ -93,9 +93,9 @@ export function settle(choices: Choices, report: Report): Choices {
   const accepted = report.questions.filter((question) => {
     if (!isConfirmable(question) || question.id in (choices.settled?.answers ?? {})) return false;
     const concerned = current.filter((_, at) => !results[at]!.lacksPlot && results[at]!.open.includes(question));
-    return (
-      concerned.length > 0 && concerned.every((each) => choices.confirmed[each]?.[question.id] === question.proposal)
-    );
+    // Only a Confirm stands for such a doubt, and without a plot there is none.
+    if (concerned.length === 0) return isShownByResults(question);
+    return concerned.every((each) => choices.confirmed[each]?.[question.id] === question.proposal);
   });
   if (accepted.length === 0) return choices;
   const answers = Object.fromEntries(accepted.map(({ id, proposal }) => [id, proposal!]));

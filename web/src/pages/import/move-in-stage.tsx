@@ -110,26 +110,23 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
     picksField.current!.dispatchEvent(new Event('input', { bubbles: true }));
   }
 
-  /** Stops once for each doubt, to show it. One that stays unanswered is assumed, and the preview warns of it. */
+  /** A dry run stops to show the questions that the table on screen does not have. */
   async function importMissing(file: File, options: LoadOptions) {
-    const request = (more: LoadOptions = {}) =>
-      operations.loadExternalData(api.project, stage.id, file, { ...options, ...more }).then(columns.learn);
-    if (!stage.formId || !options.dryRun) return request();
-    const strict = await request({ askDoubts: true });
-    const asked = questionsOf(strict).map(({ id }) => id);
+    const result = columns.learn(await operations.loadExternalData(api.project, stage.id, file, options));
+    if (!stage.formId || !options.dryRun) return result;
+    const asked = questionsOf(result).map(({ id }) => id);
     columns.keepQuestions([...asked, ...Object.keys(options.answers ?? {})]);
-    if (strict.outcome === 'Done') return strict;
-    const shown = columns.reading.questions.map(({ id }) => id);
-    if (asked.some((id) => !shown.includes(id) && !table.asks(id))) throw new Error(OPEN_QUESTIONS);
-    return request();
+    if (asked.length > 0) throw new Error(OPEN_QUESTIONS);
+    return result;
   }
 
   const send: UploadProps['send'] = async (file, data, options, previewed) => {
     const { problem, report, isCurrent, isReading } = table.preview;
     if (table.isShown && problem && !isReading) throw new Error(`A recipe is not complete. ${problem.sentence}`);
-    if (table.isShown && isCurrent && report!.questions.some(({ open, doubt }) => open && !doubt))
+    if (table.isShown && isCurrent && report!.questions.some(({ id, open }) => open && id !== 'recipes'))
       throw new Error(OPEN_QUESTIONS);
-    const chosen = { ...options, ...table.added(loadOptions(data)) };
+    // A daemon of the previous release assumes the answer to a doubt, unless it is told to ask.
+    const chosen = { ...options, ...table.added(loadOptions(data)), askDoubts: true as const };
     const load = (dryRun: boolean) => operations.loadExternalData(api.project, stage.id, file, { ...chosen, dryRun });
     if (previewed?.kind === 'bulkUpdate') return load(false);
     const references = { ...chosen, importMissing: true };

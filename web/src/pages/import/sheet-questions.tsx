@@ -6,7 +6,7 @@ export type Question = NonNullable<Schemas['ValidationError']['asks']>;
 function hintOf({ assumed, options }: Question): string | undefined {
   if (assumed === undefined) return undefined;
   const label = options.find(({ value }) => value === assumed)?.label ?? assumed;
-  return label ? `Without an answer, “${label}” is used.` : 'This may stay unanswered.';
+  return label ? `The preview assumes “${label}”.` : undefined;
 }
 
 /** What only the check of a load asks. Each field is named `answer:ID`. */

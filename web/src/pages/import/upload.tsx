@@ -77,6 +77,7 @@ export function Upload({
     kind === 'import' &&
     ready.includes(entry) &&
     entry.operation?.report?.repeats !== undefined &&
+    !entry.operation.report.repeats.countedOnce &&
     sourceOf(checked!, entries.indexOf(entry)).sourceType !== 'update';
   const awaitsAnswer = ready.some((entry) => mayCountTwice(entry) && !entry.repeat);
 
@@ -263,7 +264,9 @@ export function ImportReport({ operation, earlierFiles = [] }: ReportProps) {
           Fewer will be new if it shares records with {earlierFiles.join(' or ')}. Those are matched during the import.
         </small>
       )}
-      {report?.repeats && !operation.dryRun && <Note tone="warn">{report.repeats.sentence}</Note>}
+      {report?.repeats && (!operation.dryRun || report.repeats.countedOnce) && (
+        <Note tone="warn">{report.repeats.sentence}</Note>
+      )}
       {report && (
         <details>
           <summary>
@@ -312,6 +315,7 @@ export function ImportPage() {
       sourceType: options.sourceType ?? sourceType,
       fileName: source === file.name ? undefined : file.name,
     };
+    // A daemon of the previous release searches only if asked.
     return api.client.operations
       .importFile(api.project, file, { ...options, ...readingOptions(data), ...origin, findDuplicates: true })
       .then(learn);

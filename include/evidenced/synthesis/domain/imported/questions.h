@@ -6,7 +6,12 @@
 
 enum { EVD_IMPORTED_LISTED_READINGS = 500 };
 
-/** Is it unanswered, without stopping the import? */
+/** Must it be answered before anything is stored? */
+static inline bool evd_imported_question_stops(const struct evd_imported_question *question) {
+    return question->is_open || (question->is_doubt && !question->changes_no_number);
+}
+
+/** Is it unanswered, although the file could be read by an assumed answer? */
 static inline bool evd_imported_question_is_doubt(const struct evd_imported_question *question) {
     return question->is_doubt && !question->is_open;
 }

@@ -230,10 +230,10 @@ struct evd_imported_question {
     struct evd_text text;
     struct evd_imported_option *options; /* none: any text */
     size_t option_count;
-    struct evd_text answer; /* the value in force, given or read */
-    bool is_open;           /* nothing is imported until it is answered */
-    /* Until a person answers a doubt, the file is imported with `answer`, and the analyses are unconfirmed. */
-    bool is_doubt;
+    struct evd_text answer;   /* the value in force, given or read */
+    bool is_open;             /* nothing is imported until it is answered */
+    bool is_doubt;            /* likewise, but a preview reads the file by `answer` until then */
+    bool changes_no_number;   /* of a doubt: it does not stop the import, and leaves the analyses unconfirmed instead */
     struct evd_text outcome;  /* the name of the only outcome that a doubt concerns; empty: it may concern any */
     struct evd_text proposal; /* the likeliest answer to a doubt; empty: a person has to choose */
 };

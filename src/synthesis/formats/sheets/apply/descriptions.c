@@ -221,7 +221,7 @@ bool evd_sheet_ask_if_repeated(struct evd_sheet_reader *reader, struct evd_text 
         {EVD_TEXT_INIT("missing"), EVD_TEXT_INIT("It is not reported for that row")},
         {EVD_TEXT_INIT("above"), EVD_TEXT_INIT("The value above it, in the same study")}};
     const struct evd_text id = evd_sheet_question_id(reader, "empty", heading);
-    if (reader->blank_doubts++ >= MOST_DOUBTS && evd_sheet_choice(reader, id).size_bytes == 0) return is_likely;
+    if (evd_sheet_choice(reader, id).size_bytes == 0 && reader->blank_doubts++ >= MOST_DOUBTS) return is_likely;
     const struct evd_imported_question question = {
         .id = id,
         .topic = EVD_IMPORTED_ASKS_OTHER,

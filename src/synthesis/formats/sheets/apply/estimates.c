@@ -142,7 +142,7 @@ bool evd_sheet_prefers_estimate(struct evd_sheet_reader *reader, const struct ev
     const bool differs = disagrees(reader, place, block, arms);
     /* Without its measure, nothing shows that a person's estimate follows from the arms. */
     const bool is_unchecked =
-        evd_sheet_has_sent_recipes(reader) &&
+
         evd_scale_named(evd_sheet_first_text(place, block->slots[0]->of[EVD_HOLDS_MEASURE])).measure == 0;
     return ask_for_estimate(reader, place, arms->outcome.name, differs || is_unchecked,
                             differs ? "both arms’ numbers and an estimate that does not follow from them"
@@ -151,8 +151,7 @@ bool evd_sheet_prefers_estimate(struct evd_sheet_reader *reader, const struct ev
 
 bool evd_sheet_prefers_estimate_to_group(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                          const struct evd_sheet_numbers *numbers, struct evd_text outcome) {
-    return evd_sheet_has_sent_recipes(reader) && place->arm.size_bytes == 0 &&
-           numbers->of[EVD_HOLDS_ESTIMATE].size_bytes > 0 &&
+    return place->arm.size_bytes == 0 && numbers->of[EVD_HOLDS_ESTIMATE].size_bytes > 0 &&
            ask_for_estimate(reader, place, outcome, true, "one group’s numbers and an estimate");
 }
 

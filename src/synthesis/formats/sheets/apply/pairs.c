@@ -60,7 +60,7 @@ static size_t *score_in_row(struct evd_sheet_reader *reader, struct evd_text out
 }
 
 void evd_sheet_note_score(struct evd_sheet_reader *reader, const struct evd_sheet_result *result) {
-    if (evd_sheet_has_sent_recipes(reader) && !evd_time_is_baseline(result->result.time))
+    if (!evd_time_is_baseline(result->result.time))
         *score_in_row(reader, result->outcome.name, &result->result, NULL) = 0;
 }
 

@@ -238,9 +238,7 @@ void evd_sheet_add_passes(struct evd_sheet_reader *reader, const struct evd_resu
         evd_recipe_mark_columns(recipes.items[i], slotted);
         reader->recipe_cells += table->row_count * cells_a_row(recipes.items[i]);
     }
-    /* The limit on a file's cells bounds what its headings can propose. */
-    if (evd_sheet_has_sent_recipes(reader) &&
-        !evd_sheet_has_room(reader, reader->recipe_cells - 1, EVD_IMPORTED_CELL_READS,
+    if (!evd_sheet_has_room(reader, reader->recipe_cells - 1, EVD_IMPORTED_CELL_READS,
                             "cells, counted once for each slot and filter that reads them"))
         return;
     for (size_t first = 0, end, count = 0; first < recipes.count; first = end) {

@@ -39,7 +39,6 @@ struct evd_text evd_sheet_outcome_name(struct evd_sheet_reader *reader, const st
     if (name.size_bytes == 0 && recipe->given_outcome.size_bytes == 0)
         recipe->given_outcome = outcome_of_sheet(reader, place->sheet, recipe->likely_outcome);
     name = evd_sheet_first_spelling(reader, "outcome", name.size_bytes > 0 ? name : recipe->given_outcome);
-    if (recipe->is_newly_read) *evd_sheet_position(reader, &reader->positions.newly_read, &name, 1) = 0;
     recipe->latest_row_name = place->outcome;
     return recipe->latest_name = name;
 }
@@ -225,7 +224,7 @@ static struct evd_text ask_for_arm(struct evd_sheet_reader *reader, const struct
         .answer = reader->table_count == 1 && in_recipe.size_bytes > 0 ? in_recipe : unnamed};
     /* The question is for all recipes, so it must not carry the names of one to the next. */
     const bool is_given = evd_sheet_choice(reader, question.id).size_bytes > 0;
-    if (in_recipe.size_bytes > 0 && !is_given && evd_sheet_has_sent_recipes(reader)) return in_recipe;
+    if (in_recipe.size_bytes > 0 && !is_given) return in_recipe;
     const struct evd_text answer = evd_sheet_ask(reader, question);
     return evd_text_equal(answer, unnamed) ? in_recipe : answer;
 }
@@ -383,7 +382,7 @@ static bool has_same_participants(struct evd_sheet_reader *reader, const struct 
         OPTION("different", "Different participants, and each arm has this many"),
         OPTION("same", "The same participants, as before and after")};
     const struct evd_sheet_column *size = shared_size(block);
-    if (!evd_sheet_has_sent_recipes(reader) || size == NULL) return false;
+    if (size == NULL) return false;
     const struct evd_text id = evd_sheet_question_id(reader, "paired", outcome), *asked = evd_sheet_asked(reader, id);
     if (asked != NULL) return equals(*asked, "same");
     const struct evd_imported_question question = {.id = id, DOUBT(options, 0), .outcome = outcome};

@@ -247,7 +247,7 @@ static void read_row(struct evd_sheet_reader *reader, struct evd_sheet_place own
                lacks_arm = has_arms && place->arm.size_bytes == 0;
     for (size_t i = 0; i < place->row->count && (lacks_result || lacks_arm); i++)
         if (evd_holds_number(sheet->columns[i].role)) evd_sheet_use(place, &sheet->columns[i]);
-    if (sheet->block_count > 0 && !lacks_result && evd_sheet_has_sent_recipes(reader)) {
+    if (sheet->block_count > 0 && !lacks_result) {
         const struct evd_text where = evd_sheet_where(reader, sheet, place->row, NULL);
         *evd_sheet_position(reader, &reader->positions.row_with_result, &where, 1) = 0;
     }
@@ -360,7 +360,7 @@ void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_shee
     struct evd_sheet_sums all = evd_sheet_sums_new(reader, sheet), section = evd_sheet_sums_new(reader, sheet);
     const bool uses_title = evd_recipe_uses_title(sheet->recipe);
     /* A sheet that only describes the studies of a person's recipes holds nothing up. */
-    place.is_lenient = !adds_studies && evd_sheet_has_sent_recipes(reader);
+    place.is_lenient = !adds_studies;
     size_t end = sheet->row_count, filtered = 0;
     int64_t first_filtered = 0;
     for (size_t at = 0; at < sheet->first_data_row; at++)

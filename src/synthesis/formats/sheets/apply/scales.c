@@ -118,12 +118,12 @@ static enum evd_effect_measure ask_for_measure(struct evd_sheet_reader *reader, 
     return equals(answer, "MD") ? EVD_EFFECT_MD : EVD_EFFECT_SMD;
 }
 
-/* A script that sends no recipes is not asked, and gets the final scores as it always has. */
+/* A load plans no analysis, so it is not asked. */
 static bool ask_for_changes(struct evd_sheet_reader *reader, const struct survey *survey) {
     static struct evd_imported_option options[] = {OPTION("final", "The final scores: the baselines change no number"),
                                                    OPTION("change", "The changes, calculated from the baselines")};
     const struct evd_text name = survey->first->name, id = evd_sheet_question_id(reader, "baselines", name);
-    const bool is_asked = evd_sheet_has_sent_recipes(reader) && !reader->file->needs_outcome_names;
+    const bool is_asked = !reader->file->needs_outcome_names;
     if (!is_asked && evd_sheet_choice(reader, id).size_bytes == 0) return false;
     const struct evd_imported_question question = {.id = id, DOUBT(options, 0), .outcome = name};
     const struct evd_text answer = evd_sheet_askf(

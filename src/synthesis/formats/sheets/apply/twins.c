@@ -12,7 +12,8 @@ static bool ask_if_twice(struct evd_sheet_reader *reader, const struct evd_sheet
     const struct evd_text id = evd_sheet_question_id(reader, "twice", place->label),
                           *asked = evd_sheet_asked(reader, id);
     if (asked != NULL) return equals(*asked, "skip");
-    if (reader->twin_doubts++ >= MOST_DOUBTS && evd_sheet_choice(reader, id).size_bytes == 0) return false;
+    /* Only unanswered ones count, so the others are asked once these are answered. */
+    if (evd_sheet_choice(reader, id).size_bytes == 0 && reader->twin_doubts++ >= MOST_DOUBTS) return false;
     const struct evd_imported_question question = {.id = id, DOUBT(options, 0)};
     const struct evd_text answer =
         evd_sheet_ask_at(reader, place->sheet, place->row, NULL, question,
@@ -64,7 +65,7 @@ static struct evd_text cells_of(const struct evd_sheet_reader *reader, const str
 
 bool evd_sheet_was_read_before(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                const struct evd_sheet_block *block, const struct evd_sheet_result *result) {
-    if (!evd_sheet_has_sent_recipes(reader) || reader->recipes.count < 2) return false;
+    if (reader->recipes.count < 2) return false;
     const struct evd_text names[] = {
         cells_of(reader, place, block), place->label, result->outcome.name, result->outcome.unit, result->result.time,
         result->result.subgroup,        result->arm};

@@ -293,8 +293,6 @@ static void find_blocks(struct evd_sheet_reader *reader, struct evd_result_sheet
             !evd_sheet_has_room(reader, sheet->draft_count, MOST_BLOCKS + 1, "outcomes in the headings of a sheet"))
             continue;
         struct evd_sheet_draft *block = block_of(reader, sheet, outcome_of(column), column->heading->score);
-        if (column->heading->has_measured_word)
-            *evd_sheet_position(reader, &reader->positions.newly_read, &block->outcome, 1) = 0;
         const struct evd_sheet_column **slot = &block->columns[column->group][column->role];
         /* In "OR, log OR, SE", the SE is that of the estimate next to it. */
         bool follows = column->role == EVD_HOLDS_ESTIMATE && *slot != NULL && (*slot)->index + 1 == column->index;

@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-enum { FEW_COLUMNS = 4, MOST_LISTED = 5000, MOST_CLASSES = 4, SHOWN_BYTES = 60, SHOWN_VALUES = 4 };
+enum { MOST_LISTED = 5000, MOST_CLASSES = 4, SHOWN_BYTES = 60, SHOWN_VALUES = 4 };
 
 /* The reasons to look at a column, the weakest first. */
 enum {
@@ -161,8 +161,8 @@ static void doubt_column(struct evd_sheet_reader *reader, const struct evd_resul
     question->is_doubt = true;
     question->proposal = suspect->proposal;
     const int likely = evd_role_named(suspect->proposal);
-    const bool needs_slot = evd_sheet_has_sent_recipes(reader) && likely < EVD_COLUMN_ROLES &&
-                            evd_role_is_slot((enum evd_column_role)likely);
+    const bool needs_slot =
+        !evd_sheet_is_proposing(reader) && likely < EVD_COLUMN_ROLES && evd_role_is_slot((enum evd_column_role)likely);
     if (needs_slot) question->proposal = EVD_TEXT("");
     if (suspect->outcome_count == 0) return;
     if (suspect->outcome_count == 1 && !equals(suspect->proposal, "spreadKind"))
@@ -187,15 +187,10 @@ static void doubt_column(struct evd_sheet_reader *reader, const struct evd_resul
 }
 
 static void ask_about_rest(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, struct evd_text id,
-                           const struct evd_sheet_column *example, size_t count, bool is_doubt) {
+                           const struct evd_sheet_column *example, size_t count) {
     static struct evd_imported_option options[] = {OPTION("describe", "They only describe the studies")};
     const struct evd_text where = evd_sheet_where(reader, sheet, NULL, example);
-    const struct evd_imported_question question = {
-        .id = id,
-        OPTIONS(options),
-        .answer = options[0].value,
-        .is_doubt = is_doubt,
-        .proposal = count == 1 || evd_sheet_has_sent_recipes(reader) ? options[0].value : EVD_TEXT("")};
+    const struct evd_imported_question question = {.id = id, DOUBT(options, 0), .proposal = options[0].value};
     (void)evd_sheet_askf(
         reader, question,
         "Rows that would be pooled differ in %zu other column%s, such as " EVD_TEXT_FMT
@@ -203,14 +198,10 @@ static void ask_about_rest(struct evd_sheet_reader *reader, const struct evd_res
         count, count == 1 ? "" : "s", EVD_TEXT_ARG(where));
 }
 
-/*
- * Without recipes, each column is asked about, and one answer can settle those whose values suggest nothing. A person
- * who sent recipes has been through the columns, and is asked about those once.
- */
+/* A column whose values suggest a meaning gets its own doubt. One answer settles all the others. */
 static void ask_about_suspects(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                                const struct suspect *suspects) {
     const struct evd_text id = evd_sheet_question_id(reader, "differences", sheet->name);
-    const bool asks_each = !equals(evd_sheet_choice(reader, id), "describe") && !evd_sheet_has_sent_recipes(reader);
     const struct evd_sheet_column *example = NULL;
     size_t rest = 0;
     for (unsigned reasons = 2 * HAS_PROPOSAL - 1; reasons > 0; reasons--)
@@ -219,19 +210,16 @@ static void ask_about_suspects(struct evd_sheet_reader *reader, const struct evd
             if (suspects[i].reasons != reasons || (!only_describes(column) && reasons < HAS_PROPOSAL) ||
                 column->is_rating_in_doubt || column->is_estimate_in_doubt || column->describes_design)
                 continue;
-            if (reasons >= HAS_PROPOSAL || asks_each) doubt_column(reader, sheet, column, &suspects[i]);
+            if (reasons >= HAS_PROPOSAL) doubt_column(reader, sheet, column, &suspects[i]);
             if (reasons < HAS_PROPOSAL && !column->is_chosen && rest++ == 0) example = column;
         }
     /* Any answer about a column of designs would stop them from being read, so it is named here instead. */
-    bool has_designs = false;
     for (size_t i = 0; i < sheet->column_count; i++) {
         if (suspects[i].reasons == 0 || !sheet->columns[i].describes_design) continue;
         example = &sheet->columns[i];
-        has_designs = true;
         rest++;
     }
-    if (rest > (asks_each && !has_designs ? FEW_COLUMNS : 0))
-        ask_about_rest(reader, sheet, id, example, rest, has_designs || !asks_each);
+    if (rest > 0) ask_about_rest(reader, sheet, id, example, rest);
 }
 
 void evd_sheet_find_differences(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {

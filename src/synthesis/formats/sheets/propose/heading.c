@@ -473,10 +473,7 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
         if (at == from + 1 && (is_prose(&words, from) || is_in_arm_name(&words, from) ||
                                is_in_lettered_name(&words, from, context) || is_unit_with_power(&words, from)))
             term = NULL;
-        if (at == from + 1 && words.count > 1 && (measured_word(word) & context.measured_words) != 0) {
-            term = NULL;
-            heading.has_measured_word = true;
-        }
+        if (at == from + 1 && words.count > 1 && (measured_word(word) & context.measured_words) != 0) term = NULL;
         if (term != NULL && term->flags & ARM && term->side != EVD_SIDE_NONE && rest_end != NULL &&
             word.bytes - rest_end <= 1 && !evd_name_is_placebo(word))
             heading.side_after_rest = word;

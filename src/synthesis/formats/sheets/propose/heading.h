@@ -26,7 +26,6 @@ struct evd_heading {
     bool describes_sample;  /* as "Mean age" and "Baseline SD" do */
     bool is_about_bias;
     bool drops_mark;         /* it has a superscript that is taken for a footnote mark, as in "Mean¹" */
-    bool has_measured_word;  /* such a word is in `rest` */
     unsigned measured_words; /* the set of words such as Weight and Rate that it has beside a mean or an arm */
 };
 

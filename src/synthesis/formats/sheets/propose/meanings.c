@@ -59,19 +59,19 @@ static struct evd_imported_question list_meanings(const struct evd_sheet_reader 
     (void)evd_sheet_group(&offered, EVD_TEXT("control"), reader->arena);
     for (size_t group = 0; group <= offered.group_count; group++)
         for (int role = 0; role < EVD_COLUMN_ROLES; role++)
-            if (evd_sheet_has_sent_recipes(reader)
+            if (!evd_sheet_is_proposing(reader)
                     ? group == 0 && !evd_role_is_slot((enum evd_column_role)role)
                     : role != EVD_HOLDS_PROPORTION && (group == 0 || evd_role_may_have_arm((enum evd_column_role)role)))
                 *EVD_SHEET_APPEND(reader, question.options, question.option_count) =
                     option_of(reader, (enum evd_column_role)role, group == 0 ? NULL : &offered.groups[group]);
-    if (!evd_sheet_has_sent_recipes(reader))
+    if (evd_sheet_is_proposing(reader))
         *EVD_SHEET_APPEND(reader, question.options, question.option_count) =
             option_of(reader, EVD_HOLDS_PROPORTION, NULL);
     return question;
 }
 
 static const char *layout_of(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
-    if (evd_sheet_has_sent_recipes(reader) && sheet->recipe != NULL) return "As its recipes say";
+    if (!evd_sheet_is_proposing(reader) && sheet->recipe != NULL) return "As its recipes say";
     if (sheet->draft_count == 0) return sheet->has_bias ? "Risk of bias" : "Questions about the studies";
     for (size_t i = 0; i < sheet->column_count; i++)
         if (evd_holds_value(sheet->columns[i].role) && sheet->columns[i].group != 0) return "The arms side by side";
@@ -127,7 +127,7 @@ void evd_sheet_describe(struct evd_sheet_reader *reader, struct evd_result_sheet
         name_further_numbers(reader, column, &meaning, &question);
         struct evd_imported_column *shown = evd_sheet_view_column(reader, sheet, column, view);
         shown->meaning = meaning.label;
-        if (evd_sheet_has_sent_recipes(reader) && evd_role_is_slot(column->role)) continue;
+        if (!evd_sheet_is_proposing(reader) && evd_role_is_slot(column->role)) continue;
         shown->question = question.id = column->question;
         question.text = evd_text_print(reader->arena, EVD_TEXT_FMT ": what does it hold?",
                                        EVD_TEXT_ARG(evd_sheet_where(reader, sheet, NULL, column)));

@@ -327,7 +327,6 @@ static void name_outcome(const struct writing *writing) {
     size_t count = 0;
     for (size_t at = 0; at < writing->sheet->draft_count; at++)
         count += !writing->sheet->drafts[at].is_further;
-    writing->recipe->is_newly_read = draft->is_further && count > 0;
     if (name.size_bytes > 0 && (count > 1 || draft->is_further))
         (void)add_text(writing, &writing->recipe->slots, EVD_HOLDS_OUTCOME, name);
     else if (!is_listed(name, "|adjusted|adj|unadjusted|crude|fully adjusted|multivariable|multivariate|reported|raw"))
@@ -421,7 +420,7 @@ void evd_sheet_finish_proposals(struct evd_sheet_reader *reader) {
     /* An existing form lists its outcomes, and the headings name those. */
     if (!reader->file->needs_outcome_names) add_names_of_tables(reader);
     const struct evd_imported_question question = {
-        .id = EVD_TEXT("recipes"), DOUBT(options, 0), .proposal = options[0].value};
+        .id = EVD_TEXT("recipes"), DOUBT(options, 0), .changes_no_number = true, .proposal = options[0].value};
     (void)evd_sheet_askf(reader, question,
                          "The headings suggest %zu recipes, which say which columns make a result. Are they right?",
                          reader->recipes.count);

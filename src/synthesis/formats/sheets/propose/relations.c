@@ -107,7 +107,6 @@ static void complete_limits(struct evd_sheet_reader *reader, struct evd_result_s
     if (!holds(reader, sheet, brackets, (const struct evd_sheet_column *[]){estimate, lower, upper})) return;
     take_as(lower, EVD_HOLDS_LOWER, estimate->heading->rest);
     take_as(upper, EVD_HOLDS_UPPER, estimate->heading->rest);
-    *evd_sheet_position(reader, &reader->positions.newly_read, &estimate->heading->rest, 1) = 0;
 }
 
 static bool is_for_estimate(const struct evd_result_sheet *sheet, const struct evd_sheet_column *spread) {
@@ -128,7 +127,6 @@ static void adopt_limits(struct evd_sheet_reader *reader, struct evd_result_shee
         !holds(reader, sheet, brackets, (const struct evd_sheet_column *[]){estimate, lower, upper}))
         return;
     lower->heading->rest = upper->heading->rest = estimate->heading->rest;
-    *evd_sheet_position(reader, &reader->positions.newly_read, &estimate->heading->rest, 1) = 0;
 }
 
 static bool is_count_of(double events, double size, double unused) {
@@ -139,7 +137,7 @@ static bool is_count_of(double events, double size, double unused) {
 struct evd_text evd_sheet_propose_events(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                                          const struct evd_sheet_column *column) {
     const struct evd_sheet_column *size = column + 1;
-    if (evd_sheet_has_sent_recipes(reader) || column->index + 1 == sheet->column_count || !size->is_beside_estimate ||
+    if (!evd_sheet_is_proposing(reader) || column->index + 1 == sheet->column_count || !size->is_beside_estimate ||
         column->is_chosen || !is_unnamed_number(column) || column->heading->numbers != 0 ||
         column->heading->rest.size_bytes > 0 || column->heading->digit.size_bytes == 0 ||
         !evd_text_equal(column->heading->digit, size->heading->digit) ||
