@@ -70,7 +70,7 @@ test('evidencectl saves a whole download, and nothing of a cut or damaged one', 
     assert.ok(!existsSync(output));
   }
   if (/^v?2\.[0-7]\./.test(caddy.stdout))
-    await assert.rejects(save('export review'), { stderr: /end mark is missing/ });
+    await assert.rejects(save('export review --files'), { stderr: /end mark is missing/ });
   fault = 'flip';
   await assert.rejects(save(`files download ${file}`), { code: 1, stderr: /SHA-256/ });
 });
@@ -121,17 +121,20 @@ test('curl fails if the daemon ends in the middle of a large table', { skip }, a
   const studies = Array.from({ length: 500 }, (_, at) => ({ title: `Trial ${at}`, abstract: '-'.repeat(15_000) }));
   for (let batch = 0; batch < 8; batch++) await large.addStudies(studies); // more than the sockets hold
   fault = 'none';
-  for (const version of ['--http1.1', '--http2']) {
+  const begin = async (version: string) => {
     const curl = spawn('curl', [
       ...['--silent', '--fail', '--noproxy', '*', version, '--cacert', proxy.certificate],
       ...['--header', `Authorization: Bearer ${large.admin.token}`, `${proxy.url}${large.path}/exports/references.csv`],
     ]);
     const closed = once(curl, 'close');
     await once(curl.stdout, 'readable');
-    await daemon.kill();
-    curl.stdout.on('data', () => {});
+    return { output: curl.stdout, closed };
+  };
+  const paused = await Promise.all(['--http1.1', '--http2'].map(begin));
+  await daemon.kill();
+  for (const { output, closed } of paused) {
+    output.on('data', () => {});
     const [code] = await closed;
-    assert.ok([18, 56, 92].includes(code), `${version}: curl ended with ${code}`); // a short body, or a reset
-    await daemon.restart();
+    assert.ok([18, 56, 92].includes(code), `curl ended with ${code}`); // a short body, or a reset
   }
 });
