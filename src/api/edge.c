@@ -250,6 +250,7 @@ static void on_refuse(void *self, struct evd_http_exchange *exchange, unsigned s
     if (request == NULL) request = request_new(self, exchange);
     struct evd_outcome outcome = {.code = evd_problem_of_status(status), .detail = evd_text_from(what)};
     if (status == 503 && atomic_load(&request->edge->draining)) outcome.code = EVD_DRAINING;
+    if (status == 507 && request->streams) outcome.code = EVD_STORE_IS_UNAVAILABLE; /* StoreFull is for writes */
     if (request->is_cut) outcome = request->call.outcome; /* a buffered stream failed before any of it was sent */
     if (status == 507 || request->is_cut) status = 0;     /* use the outcome's default status */
     struct evd_edge_reply *reply = evd_edge_problem(request, &outcome, status);

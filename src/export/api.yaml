@@ -4,7 +4,7 @@ queries:
     includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/exports.md#as-of-exports`.
   withSources: Add the column `sources`, with the name of each source that found the study.
   unsure: Changes nothing, because the column `unsure` is always there. `false` is refused.
-  exposure: Changes nothing, because the column `exposureClass` is always there. `false` is refused.
+  exposure: The column `exposureClass` is always there. Without `unsure`, this puts it before that column. `false` is refused.
   allFields: Changes nothing, because every field is always there. `false` is refused.
   readable: Head the columns with words for people and the questions' labels. The rows stay the same. These headings may change between releases.
   idsOnly: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
@@ -105,8 +105,7 @@ operations:
       column; other columns have a `/` in their names. Studies that are in no stage of the form are left out.
       See `docs/api/columns.md#answerscsv-and-goldcsv`.
 
-      If a fault or a loss of permission interrupts the export, the HTTP transfer fails visibly. The same data gives the
-      same bytes.
+      The same data gives the same bytes.
 
       Columns are in the order of the newest published form, and questions of older versions come last. A choice is its option's
       id, a multichoice or reference its ids joined by `;`, and a series `time average error` for each point, joined by `;`. An

@@ -1,20 +1,16 @@
 /* The routes that export what the reviewers did. */
 #include "export/answers/export.h"
 #include "export/stream/route.h"
+#include "export/studies/studies.h"
 
 #define STUDIES    &evd_parameter_as_of, &evd_parameter_ids_only
 #define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names
 #define REFERENCES &evd_parameter_as_of, &all_fields
 
-#define ALWAYS_ON(key, reason)                                                                                         \
-    { .name = (key), .kind = EVD_PARAMETER_FLAG, .why_not_false = (reason) }
-
-static const struct evd_parameter unsure =
-    ALWAYS_ON("unsure", "The column unsure is always there, because a Maybe would otherwise read as an Include.");
-static const struct evd_parameter exposure = ALWAYS_ON(
-    "exposure", "The column exposureClass is always there, because it shows which votes were not independent.");
-static const struct evd_parameter all_fields =
-    ALWAYS_ON("allFields", "Every field is always there, because a retraction would otherwise be missing.");
+static const struct evd_parameter all_fields = {
+    .name = "allFields",
+    .kind = EVD_PARAMETER_FLAG,
+    .why_not_false = "Every field is always there, because a retraction would otherwise be missing."};
 
 EXPORT(answers_csv, "ExportAnswersCsv", FORM("answers.csv"), answers, CSV(SESSIONS, &evd_parameter_readable));
 EXPORT(answers_xlsx, "ExportAnswersXlsx", FORM("answers.xlsx"), answers, XLSX(SESSIONS, &evd_parameter_readable));
@@ -34,7 +30,7 @@ EXPORT(studies, "ExportStudies", "exports/studies.csv", studies, CSV(STUDIES));
 EXPORT(study_sources, "ExportStudySources", "exports/study-sources.csv", study_sources, CSV(&evd_parameter_ids_only));
 EXPORT(readings, "ExportReadings", "exports/readings.csv", readings, CSV(&evd_parameter_ids_only));
 EXPORT(decisions, "ExportDecisions", "exports/decisions.csv", decisions,
-       CSV(STUDIES, &evd_parameter_names, &unsure, &evd_parameter_readable, &exposure));
+       CSV(STUDIES, &evd_parameter_names, &evd_parameter_unsure, &evd_parameter_readable, &evd_parameter_exposure));
 EXPORT(exclusion_quotes, "ExportExclusionQuotes", "exports/exclusion-quotes.csv", exclusion_quotes,
        CSV(STUDIES, &evd_parameter_names));
 EXPORT(outcomes, "ExportOutcomes", "exports/outcomes.csv", outcomes, CSV(STUDIES));

@@ -54,8 +54,13 @@ test('a Maybe is told from an Include', async () => {
     'Doubtful|1|1',
   ]);
   assert.deepEqual((await archive(review)).cells('decisions.csv', 'unsure'), ['false', 'true']);
-  const [header] = parseCsv(await exported(review, 'decisions.csv'));
-  assert.deepEqual(header!.slice(-3), ['decidedAt', 'unsure', 'exposureClass']);
+  const lastColumns = async (query: string) => parseCsv(await exported(review, `decisions.csv${query}`))[0]!.slice(-3);
+  assert.deepEqual(await lastColumns(''), ['decidedAt', 'unsure', 'exposureClass']);
+  assert.deepEqual(await lastColumns('?exposure=true'), ['decidedAt', 'exposureClass', 'unsure']);
+  assert.deepEqual(await cells(review, 'decisions.csv?exposure=true', 'unsure', 'exposureClass'), [
+    'false|independent',
+    'true|independent',
+  ]);
 });
 
 test('every list of references shows a retraction', async () => {
@@ -75,14 +80,19 @@ test('every list of references shows a retraction', async () => {
   assert.match(await worksheet(review, 'included-studies.xlsx'), /Retracted\./);
 });
 
-test('a flag whose columns are always there changes nothing, and cannot remove them', async () => {
+test('a flag whose columns are always there is accepted, and cannot remove them', async () => {
   const review = await Review.ready(daemon);
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  await body(screening.decide(await review.member('reviewer'), review.studies[0]!, 'include'));
   for (const [name, flag] of [
     ['decisions.csv', 'unsure'],
     ['decisions.csv', 'exposure'],
     ['references.csv', 'allFields'],
   ] as const) {
-    assert.equal(await exported(review, `${name}?${flag}=true`), await exported(review, name));
+    assert.deepEqual(
+      parseRecords(await exported(review, `${name}?${flag}=true`)),
+      parseRecords(await exported(review, name)),
+    );
     const { status, problem } = await review.admin.get(`${review.path}/exports/${name}?${flag}=false`);
     assert.equal(status, 400);
     assert.match(problem.detail, /is always there, because/);

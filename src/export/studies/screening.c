@@ -7,6 +7,15 @@
 
 enum { DECISIONS_PER_PAGE = 1000 };
 
+const struct evd_parameter evd_parameter_unsure = {
+    .name = "unsure",
+    .kind = EVD_PARAMETER_FLAG,
+    .why_not_false = "The column unsure is always there, because a Maybe would otherwise read as an Include."};
+const struct evd_parameter evd_parameter_exposure = {
+    .name = "exposure",
+    .kind = EVD_PARAMETER_FLAG,
+    .why_not_false = "The column exposureClass is always there, because it shows which votes were not independent."};
+
 struct cited_decision {
     const struct evd_decision *decision;
     const struct evd_profile_version *version;
@@ -111,6 +120,14 @@ static void read_page(struct evd_call *call, const struct evd_export_part *part,
             page->is_corrupt |= all[i].decisions[at].version == NULL;
 }
 
+/* A column that the request names comes before one that it does not, so that it is where the program expects it. */
+static void read_decisions(struct evd_call *call, const struct evd_export_part *part,
+                           struct evd_study_export_page *page) {
+    read_page(call, part, page);
+    page->is_unsure_last = evd_call_argument(call, &evd_parameter_exposure).number != 0 &&
+                           evd_call_argument(call, &evd_parameter_unsure).number == 0;
+}
+
 static void read_results(struct evd_call *call, const struct evd_export_part *part,
                          struct evd_study_export_page *page) {
     read_page(call, part, page);
@@ -181,7 +198,7 @@ static void decisions_header(struct evd_study_export_page *page) {
     evd_export_reviewer_header(&page->writer, page->part);
     evd_sheet_header(&page->writer,
                      "decisionId,kind,decision,reason,reasonLabel,subReasons,notes,unblinded,adopted,decidedAt");
-    evd_sheet_header(&page->writer, "unsure,exposureClass");
+    evd_sheet_header(&page->writer, page->is_unsure_last ? "exposureClass,unsure" : "unsure,exposureClass");
 }
 
 static bool is_hidden(const struct evd_study_screening *screening, const struct evd_decision *decision) {
@@ -196,6 +213,15 @@ static void decision_cells(struct evd_study_export_page *page, const struct evd_
     evd_export_reviewer_cells(&page->writer, page->part, decision->author, cited->author);
     evd_sheet_id(&page->writer, decision->base.id);
     evd_sheet_text(&page->writer, evd_text_from(evd_decision_is_vote(decision) ? "vote" : "adjudication"));
+}
+
+static void write_marks(struct evd_study_export_page *page, const struct evd_decision *decision) {
+    const struct evd_text unsure = evd_text_from(decision->unsure ? "true" : "false");
+    const struct evd_text exposure = decision->exposure.value == EVD_NONE_OF_exposure_class
+                                         ? EVD_TEXT("")
+                                         : evd_name_text(&evd_names_exposure_class, decision->exposure);
+    evd_sheet_text(&page->writer, page->is_unsure_last ? exposure : unsure);
+    evd_sheet_text(&page->writer, page->is_unsure_last ? unsure : exposure);
 }
 
 static size_t decision_rows(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
@@ -216,10 +242,7 @@ static size_t decision_rows(struct evd_study_export_page *page, const struct evd
             evd_sheet_text(writer, evd_text_from(decision->unblinded ? "true" : "false"));
             evd_sheet_text(writer, evd_text_from(evd_uuid_is_nil(decision->adopted_by) ? "false" : "true"));
             evd_sheet_time(writer, decision->decided_at);
-            evd_sheet_text(writer, evd_text_from(decision->unsure ? "true" : "false"));
-            evd_sheet_text(writer, decision->exposure.value == EVD_NONE_OF_exposure_class
-                                       ? EVD_TEXT("")
-                                       : evd_name_text(&evd_names_exposure_class, decision->exposure));
+            write_marks(page, decision);
             evd_sheet_end_row(writer);
         }
     }
@@ -338,7 +361,7 @@ static size_t wide_row(struct evd_study_export_page *page, const struct evd_stud
     return 1;
 }
 
-EVD_STUDY_SOURCE(decisions, .read = read_page, .header = decisions_header, .rows = decision_rows);
+EVD_STUDY_SOURCE(decisions, .read = read_decisions, .header = decisions_header, .rows = decision_rows);
 EVD_STUDY_SOURCE(adjudications, .read = read_page, .header = adjudications_header, .rows = adjudication_rows);
 EVD_STUDY_SOURCE(exclusion_quotes, .read = read_page, .header = quotes_header, .rows = quote_rows);
 EVD_STUDY_SOURCE(outcomes, .read = read_results, .header = outcomes_header, .rows = outcome_rows);

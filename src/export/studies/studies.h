@@ -19,6 +19,7 @@ struct evd_study_export_page {
     struct evd_study_entry *entries;
     size_t count;
     bool has_more, is_corrupt, shows_notes;
+    bool is_unsure_last;                 /* of the two last columns of decisions.csv */
     const struct evd_profile **profiles; /* published in the cut, by id */
     size_t profile_count;
 };
@@ -32,6 +33,8 @@ struct evd_study_table {
     /* Writes the study's rows and returns their number. */
     size_t (*rows)(struct evd_study_export_page *page, const struct evd_study_entry *entry);
 };
+
+extern const struct evd_parameter evd_parameter_unsure, evd_parameter_exposure;
 
 void evd_study_table_read(struct evd_call *call, const struct evd_export_stream *stream);
 struct evd_outcome evd_study_table_refuse(struct evd_call *call, struct evd_export_stream *stream);

@@ -113,7 +113,25 @@ START_TEST(a_large_body_moves_to_the_spool_intact_and_does_not_stay_resident) {
 }
 END_TEST
 
+START_TEST(on_a_full_disk_a_response_uses_memory_until_the_budget_ends) {
+    static char piece[EVD_MIB];
+    static struct evd_budget budget = {.limit_bytes = 8 * EVD_MIB};
+    char error[EVD_SPOOL_ERROR_BYTES];
+    const struct evd_spool_options full = {evd_test_directory(), 64 * EVD_MIB, UINT64_MAX};
+    struct evd_budget_account account = {.budget = &budget};
+    struct evd_http_body body = {.spool = evd_spool_open(&full, error), .account = &account, .may_replace_disk = true};
+    for (int i = 0; i < 5; i++)
+        ck_assert_uint_eq(evd_http_body_append(&body, (struct evd_text){piece, sizeof piece}).status, 0);
+    ck_assert_uint_eq(evd_http_body_append(&body, (struct evd_text){piece, sizeof piece}).status, 507);
+    ck_assert_uint_eq(body.size_bytes, 5 * EVD_MIB);
+    evd_http_body_done(&body);
+    ck_assert_uint_eq(account.held_bytes, 0);
+    evd_spool_close(body.spool);
+}
+END_TEST
+
 EVD_TEST_MAIN("http: bodies", chunks_are_joined_and_the_connection_is_reused,
               a_chunked_body_may_reach_the_limit_but_not_exceed_it, a_chunked_body_that_never_ends_times_out,
               an_http_1_0_stream_that_does_not_fit_the_spool_is_refused,
-              a_large_body_moves_to_the_spool_intact_and_does_not_stay_resident)
+              a_large_body_moves_to_the_spool_intact_and_does_not_stay_resident,
+              on_a_full_disk_a_response_uses_memory_until_the_budget_ends)
