@@ -25979,8 +25979,8 @@ paths:
         - Protocol
       summary: Replace the protocol's statements
       description: |-
-        A member that is left out or blank is cleared, but `kind` and `subjects` are kept. So is an omitted `subjectsName`, `proportionName` or `aiUse`, which an
-        empty text clears. Exports as of an earlier time keep the earlier statements.
+        Send all statements, as GetProtocol has them. A request that omits a stored one is refused with the error `omittedSetting`. `null` or a
+        blank text clears it, but `kind` and `subjects` cannot both be cleared. Exports as of an earlier time keep the earlier statements.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -26479,7 +26479,7 @@ paths:
         - Analyses
       summary: Store an analysis
       description: |-
-        Stores the definition, and the sorting of arms if one is sent. Start from a proposal of ProposeAnalyses.
+        Start from the first of ProposeAnalyses's `proposals`, with its `sorting`. Omitted members get what a proposal has, and are stored: the review's model and interval, `glmm`, the listed `unit`, `biasFormId`, `predictionInterval`, `asymmetryTest` and `criticalRisk`. Send `null` to store none.
 
         Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
@@ -26580,7 +26580,7 @@ paths:
         - Analyses
       summary: Replace an analysis's definition
       description: |-
-        Results as of an earlier time keep the earlier definition. An omitted `event` is kept, unless the update changes the outcomes or `better`, or has `resetsOmitted`. If losing the event would reverse which side is better, the update needs `resetsOmitted`.
+        Results as of an earlier time keep the earlier definition. Send the whole definition, as ListAnalyses has it. One that omits a stored member is refused with the error `omittedSetting`, which points to that member. `null` clears it.
 
         Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
@@ -30017,8 +30017,7 @@ paths:
         column; other columns have a `/` in their names. Studies that are in no stage of the form are left out.
         See `docs/api/columns.md#answerscsv-and-goldcsv`.
 
-        If a fault or a loss of permission interrupts the export, the HTTP transfer fails visibly. The same data gives the
-        same bytes.
+        The same data gives the same bytes.
 
         Columns are in the order of the newest published form, and questions of older versions come last. A choice is its option's
         id, a multichoice or reference its ids joined by `;`, and a series `time average error` for each point, joined by `;`. An
@@ -31232,7 +31231,8 @@ paths:
             default: false
         - name: exposure
           in: query
-          description: Changes nothing, because the column `exposureClass` is always there. `false` is refused.
+          description: The column `exposureClass` is always there. Without `unsure`, this puts it before that column. `false` is
+            refused.
           schema:
             type: boolean
             default: false
@@ -35411,7 +35411,7 @@ paths:
         - Analyses
       summary: Propose analyses from the final answers
       description: |-
-        Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing. Outside `protocol`, it joins only arms whose names differ in their dose. A time such as "Visit 1" may be a baseline, so until it is sorted it is proposed only if there is no other. Counts are proposed as an odds ratio if a case-control study gives some of them.
+        Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing. The protocol's analyses come first, with all interventions against their controls. Without any, it joins only arms whose names differ in their dose. A time such as "Visit 1" may be a baseline, so until it is sorted it is proposed only if there is no other. Counts are proposed as an odds ratio if a case-control study gives some of them.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -35431,7 +35431,8 @@ paths:
             default: false
         - name: withProtocol
           in: query
-          description: Add `protocol`, which takes as long as pooling each of its proposals.
+          description: "`false` keeps the interventions apart: it omits the protocol's analyses and their two sides. By default
+            `true`."
           schema:
             type: boolean
             default: false
@@ -38325,7 +38326,7 @@ components:
           description: An SMD pools only these, by default final scores. A mean difference prefers them where a study has both.
         model:
           $ref: "#/components/schemas/PoolingModel"
-          description: By default `reml`. A new analysis that names no model and no interval gets those of the review's methods.
+          description: A new analysis that names none gets that of the review's methods. Absent means `reml`.
         hartungKnapp:
           type: boolean
           description: Use the Hartung-Knapp interval instead of Wald's. With `glmm`, use the t distribution.
@@ -38344,7 +38345,8 @@ components:
         biasFormId:
           type: string
           format: uuid
-          description: The form that judges the risk of bias.
+          description: The form that judges the risk of bias. A new analysis gets its own form if that does, or else the only one
+            that does.
         biasResults:
           type: array
           maxItems: 500
@@ -38444,7 +38446,7 @@ components:
             plot and the methods."
         conversions:
           $ref: "#/components/schemas/AnalysisConversions"
-          description: By default, none. An update that omits stored ones needs `resetsOmitted`.
+          description: By default, none.
         singleMean:
           type: boolean
           description: Pool the mean of the intervention's arms, without a comparison. Needs the measure `MD`.
@@ -38453,26 +38455,24 @@ components:
           description: Give the funnel plot and its tests from three studies instead of ten.
         role:
           $ref: "#/components/schemas/AnalysisRole"
-          description: Its place in the paper. By default `main`, or `sensitivity` with `withoutHighRisk`. An update that omits it
-            keeps it, unless it has `resetsOmitted`.
+          description: Its place in the paper. By default `main`, or `sensitivity` with `withoutHighRisk`.
         event:
           $ref: "#/components/schemas/OutcomeEvent"
           description: What its counts, rates or hazards are of. Read only for outcomes whose entry in the form's list has no
             `event`.
         glmm:
           type: boolean
-          description: Pool a proportion or a rate in a generalised linear mixed model of the counts, in place of REML. Any other
-            `model`, and `threeLevel`, overrule it.
+          description: Pool a proportion or a rate in a generalised linear mixed model of the counts, in place of REML. A new
+            analysis of proportions that names no model gets it. Any other `model`, and `threeLevel`, overrule it.
         restrictions:
           type: array
           maxItems: 5
           items:
             $ref: "#/components/schemas/AnalysisRestriction"
-          description: Pool only what meets all of these. An update that omits stored ones needs `resetsOmitted`.
+          description: Pool only what meets all of these.
         trimFillEstimator:
           $ref: "#/components/schemas/TrimFillEstimator"
-          description: Report trim and fill with this estimator, whatever the review's methods say. An update that omits a stored
-            `R0` needs `resetsOmitted`.
+          description: Report trim and fill with this estimator, whatever the review's methods say.
         ids:
           type: array
           maxItems: 20000
@@ -38483,31 +38483,33 @@ components:
           type: string
           format: uuid
           description: For a subgroup or sensitivity analysis, the one that it belongs to. By default, the main analysis of the
-            same comparison, outcomes and times. An update that omits it keeps it, unless it has `resetsOmitted`.
+            same comparison, outcomes and times.
         rowCorrelation:
           type: string
           maxLength: 40
           x-max-bytes: 40
           description: Gives each outcome, time, scale and dose a row, with cluster-robust intervals. It is the assumed
-            correlation of rows that share participants, from 0 to 0.9. Needs `threeLevel`. An update that omits it
-            needs `resetsOmitted`.
+            correlation of rows that share participants, from 0 to 0.9. Needs `threeLevel`.
         predictionInterval:
           $ref: "#/components/schemas/PredictionMethod"
-          description: "`t` takes t with one degree of freedom fewer than there are studies, and needs five. By default `metafor`,
-            except for correlated rows. A new subgroup or sensitivity analysis takes that of its main analysis. An
-            update that omits it keeps it, unless it has `resetsOmitted`."
+          description: "`t` takes t with one degree of freedom fewer than there are studies, and needs five. A new analysis gets
+            `t`, or that of its main analysis. Absent means `metafor`, except for correlated rows."
         asymmetryTest:
           $ref: "#/components/schemas/AsymmetryTest"
           description: The regression test of the funnel plot. `peters` applies to odds ratios, risk ratios and proportions, and
-            `none` also omits Begg's test. By default, as the review's methods say. An update that omits it and keeps
-            the measure keeps it, unless it has `resetsOmitted`.
+            `none` also omits Begg's test. A new analysis gets `none` for proportions, and `peters` for those ratios
+            unless the review states a test. Absent means the review's.
         freemanTukey:
           type: boolean
-          description: Pool proportions by the double arcsine, to continue a published review. An update that omits it needs
-            `resetsOmitted`.
+          description: Pool proportions by the double arcsine, to continue a published review.
         neitherBetter:
           type: boolean
           description: No side is better, so the result does not have `lacksDirection`. A stated direction or event wins.
+        criticalRisk:
+          $ref: "#/components/schemas/CriticalRiskRule"
+          description: What becomes of results that ROBINS-I judged critical, in any form. A new analysis gets `leftOut`, or that
+            of its main analysis. Absent means that they are pooled, and the checks list them. Refused until the upgrade
+            is activated.
     AnalysisDefinitionInput:
       type: object
       description: What one meta-analysis pools, and how.
@@ -38585,7 +38587,7 @@ components:
           description: An SMD pools only these, by default final scores. A mean difference prefers them where a study has both.
         model:
           $ref: "#/components/schemas/PoolingModelOrNull"
-          description: By default `reml`. A new analysis that names no model and no interval gets those of the review's methods.
+          description: A new analysis that names none gets that of the review's methods. Absent means `reml`.
         hartungKnapp:
           type:
             - boolean
@@ -38614,7 +38616,8 @@ components:
             - string
             - "null"
           format: uuid
-          description: The form that judges the risk of bias.
+          description: The form that judges the risk of bias. A new analysis gets its own form if that does, or else the only one
+            that does.
         biasResults:
           type:
             - array
@@ -38744,7 +38747,7 @@ components:
             plot and the methods."
         conversions:
           $ref: "#/components/schemas/AnalysisConversionsInputOrNull"
-          description: By default, none. An update that omits stored ones needs `resetsOmitted`.
+          description: By default, none.
         singleMean:
           type:
             - boolean
@@ -38757,8 +38760,7 @@ components:
           description: Give the funnel plot and its tests from three studies instead of ten.
         role:
           $ref: "#/components/schemas/AnalysisRoleOrNull"
-          description: Its place in the paper. By default `main`, or `sensitivity` with `withoutHighRisk`. An update that omits it
-            keeps it, unless it has `resetsOmitted`.
+          description: Its place in the paper. By default `main`, or `sensitivity` with `withoutHighRisk`.
         event:
           $ref: "#/components/schemas/OutcomeEventInputOrNull"
           description: What its counts, rates or hazards are of. Read only for outcomes whose entry in the form's list has no
@@ -38767,8 +38769,8 @@ components:
           type:
             - boolean
             - "null"
-          description: Pool a proportion or a rate in a generalised linear mixed model of the counts, in place of REML. Any other
-            `model`, and `threeLevel`, overrule it.
+          description: Pool a proportion or a rate in a generalised linear mixed model of the counts, in place of REML. A new
+            analysis of proportions that names no model gets it. Any other `model`, and `threeLevel`, overrule it.
         restrictions:
           type:
             - array
@@ -38776,11 +38778,10 @@ components:
           maxItems: 5
           items:
             $ref: "#/components/schemas/AnalysisRestrictionInput"
-          description: Pool only what meets all of these. An update that omits stored ones needs `resetsOmitted`.
+          description: Pool only what meets all of these.
         trimFillEstimator:
           $ref: "#/components/schemas/TrimFillEstimatorOrNull"
-          description: Report trim and fill with this estimator, whatever the review's methods say. An update that omits a stored
-            `R0` needs `resetsOmitted`.
+          description: Report trim and fill with this estimator, whatever the review's methods say.
         ids:
           type:
             - array
@@ -38795,7 +38796,7 @@ components:
             - "null"
           format: uuid
           description: For a subgroup or sensitivity analysis, the one that it belongs to. By default, the main analysis of the
-            same comparison, outcomes and times. An update that omits it keeps it, unless it has `resetsOmitted`.
+            same comparison, outcomes and times.
         rowCorrelation:
           type:
             - string
@@ -38803,29 +38804,31 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: Gives each outcome, time, scale and dose a row, with cluster-robust intervals. It is the assumed
-            correlation of rows that share participants, from 0 to 0.9. Needs `threeLevel`. An update that omits it
-            needs `resetsOmitted`.
+            correlation of rows that share participants, from 0 to 0.9. Needs `threeLevel`.
         predictionInterval:
           $ref: "#/components/schemas/PredictionMethodOrNull"
-          description: "`t` takes t with one degree of freedom fewer than there are studies, and needs five. By default `metafor`,
-            except for correlated rows. A new subgroup or sensitivity analysis takes that of its main analysis. An
-            update that omits it keeps it, unless it has `resetsOmitted`."
+          description: "`t` takes t with one degree of freedom fewer than there are studies, and needs five. A new analysis gets
+            `t`, or that of its main analysis. Absent means `metafor`, except for correlated rows."
         asymmetryTest:
           $ref: "#/components/schemas/AsymmetryTestOrNull"
           description: The regression test of the funnel plot. `peters` applies to odds ratios, risk ratios and proportions, and
-            `none` also omits Begg's test. By default, as the review's methods say. An update that omits it and keeps
-            the measure keeps it, unless it has `resetsOmitted`.
+            `none` also omits Begg's test. A new analysis gets `none` for proportions, and `peters` for those ratios
+            unless the review states a test. Absent means the review's.
         freemanTukey:
           type:
             - boolean
             - "null"
-          description: Pool proportions by the double arcsine, to continue a published review. An update that omits it needs
-            `resetsOmitted`.
+          description: Pool proportions by the double arcsine, to continue a published review.
         neitherBetter:
           type:
             - boolean
             - "null"
           description: No side is better, so the result does not have `lacksDirection`. A stated direction or event wins.
+        criticalRisk:
+          $ref: "#/components/schemas/CriticalRiskRuleOrNull"
+          description: What becomes of results that ROBINS-I judged critical, in any form. A new analysis gets `leftOut`, or that
+            of its main analysis. Absent means that they are pooled, and the checks list them. Refused until the upgrade
+            is activated.
       additionalProperties: false
     AnalysisExclusion:
       type: object
@@ -39168,10 +39171,10 @@ components:
           maxItems: 200
           items:
             $ref: "#/components/schemas/AnalysisProposal"
-          description: Those with the most studies.
+          description: The protocol's analyses, and then the others. Each group has those with the most studies first.
         sorting:
           $ref: "#/components/schemas/ArmSorting"
-          description: The stored sorting, with a suggestion for each new name.
+          description: The stored sorting, with a suggestion for each new name. It suits every one of `proposals`.
         arms:
           type: array
           maxItems: 5000
@@ -39201,7 +39204,8 @@ components:
           description: The times' names, likewise.
         protocol:
           $ref: "#/components/schemas/ProtocolProposals"
-          description: Only with `withProtocol`, and if its sorting has exactly two interventions.
+          description: The rows of the protocol's analyses, which are the first of `proposals`. Only if the review has one
+            comparison.
     AnalysisRankTest:
       type: object
       description: Begg's rank correlation test of a funnel plot's asymmetry.
@@ -39842,6 +39846,10 @@ components:
             format: uuid
           description: Reports in the definition's `exclusions` that were linked to this study or merged into it. Remove them
             there to put the study back.
+        criticalRisk:
+          type: boolean
+          description: ROBINS-I judged a result critical that fits this analysis. The definition's `criticalRisk` says whether it
+            is pooled.
     AnalysisSubgroup:
       type: object
       description: A subgroup of the rows.
@@ -43750,7 +43758,8 @@ components:
           description: What it pools.
         sorting:
           $ref: "#/components/schemas/ArmSortingInputOrNull"
-          description: Replaces the review's sorting in the same command.
+          description: Replaces the review's sorting in the same command. A new name is stored only on one of this analysis's two
+            sides, or as not analysed. Others wait for SortArms.
       additionalProperties: false
     CreateFormRequest:
       type: object
@@ -43912,6 +43921,21 @@ components:
           $ref: "#/components/schemas/SynthesisDefinitionInput"
           description: What it shows.
       additionalProperties: false
+    CriticalRiskRule:
+      type: string
+      description: Whether an analysis pools results at critical risk of bias. ROBINS-I advises against it.
+      enum:
+        - leftOut
+        - included
+    CriticalRiskRuleOrNull:
+      type:
+        - string
+        - "null"
+      description: Whether an analysis pools results at critical risk of bias. ROBINS-I advises against it.
+      enum:
+        - leftOut
+        - included
+        - null
     DaemonView:
       type: object
       description: A daemon on the same MongoDB.
@@ -45866,6 +45890,7 @@ components:
         - `notASearch`: Only records that were found in a named source come from a search.
         - `sourceIsRecorded`: The source is that of the import or step. Change it there.
         - `invalidAnalysis`: The settings of the analysis do not fit together.
+        - `omittedSetting`: The update omits a stored setting. Send it too, or null to clear it.
         - `invalidSynthesis`: The settings of the synthesis do not fit together.
         - `invalidGradeTable`: The settings of the summary of findings do not fit together.
         - `invalidRating`: The rating does not follow the rules of GRADE.
@@ -46082,6 +46107,7 @@ components:
         - notASearch
         - sourceIsRecorded
         - invalidAnalysis
+        - omittedSetting
         - invalidSynthesis
         - invalidGradeTable
         - invalidRating
@@ -51657,7 +51683,7 @@ components:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: The highest. An update that omits all stored ranges needs `resetsOmitted`.
+          description: The highest.
     ListedSubgroupInput:
       type: object
       description: A subgroup that the definition names.
@@ -51695,7 +51721,7 @@ components:
             - "null"
           maxLength: 40
           x-max-bytes: 40
-          description: The highest. An update that omits all stored ranges needs `resetsOmitted`.
+          description: The highest.
       additionalProperties: false
     LoadOmission:
       type: object
@@ -57187,7 +57213,7 @@ components:
           type: string
           maxLength: 2000
           x-max-bytes: 2000
-          description: Why the study would wait.
+          description: Why the study would wait, or is left out.
     Protocol:
       type: object
       description: A review's protocol.
@@ -57282,6 +57308,12 @@ components:
           items:
             $ref: "#/components/schemas/ProposedStudy"
           description: The studies that would need attention first.
+        leftOut:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ProposedStudy"
+          description: The studies with a result that it leaves out for a critical risk of bias.
     ProtocolProposals:
       type: object
       description: The analyses that follow from the protocol's outcomes.
@@ -57292,8 +57324,8 @@ components:
         sorting:
           $ref: "#/components/schemas/ArmSorting"
           description: While no arm is sorted, the marked controls are in one intervention and their studies' other arms in
-            another. Those of an analysis that was planned earlier are reused. Afterwards it is the stored sorting,
-            without suggestions.
+            another. Those of an analysis that was planned earlier are reused. Afterwards it is the stored sorting, with
+            the new doses of its two sides.
         proposals:
           type: array
           maxItems: 200
@@ -66327,8 +66359,7 @@ components:
           type:
             - boolean
             - "null"
-          description: Confirms that the settings which `definition` omits are to be reset. Without it, a definition that drops
-            all settings added after release 0.5.0 is refused, because its sender may not know them.
+          description: Has no effect. It is read only so that a retry of an update from before 1.0 gets its receipt.
       additionalProperties: false
     UpdateGradeTableRequest:
       type: object

@@ -2,6 +2,8 @@
 import type { Schemas } from '@evidenced/client';
 
 export const STATEMENTS = {
+  kind: 'intervention',
+  subjects: 'people',
   question: 'In adults with asthma, do self-management programmes improve asthma control and prevent exacerbations?',
   population: 'Adults with asthma',
   intervention: 'A self-management programme, such as education, coaching or an action plan',

@@ -53,6 +53,8 @@ static enum evd_ctl_exit list_proposals(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_analysis_proposals = {
     EVD_CTL_PROJECT_VERB("analysis proposals", "", TEXT, 0, EVD_CTL_READING, 0),
     .summary = "List the analyses that the final answers suggest.",
+    .details = "The protocol's analyses come first, with all interventions against their controls. To keep some apart, "
+               "group the arms first: see analysis arms.",
     .run = list_proposals,
 };
 
@@ -84,7 +86,8 @@ static enum evd_ctl_exit create(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_analysis_create = {
     EVD_CTL_PROJECT_VERB("analysis create", "FILE", FILE, 1, EVD_CTL_CHANGING, 0),
     .summary = "Store an analysis, and print its id.",
-    .details = "FILE is JSON with a definition, and optionally the sorting of arms, as analysis draft prints it.",
+    .details = "FILE is JSON with a definition, and optionally the sorting of arms, as analysis draft prints it. "
+               "Only the arms on its two sides are grouped.",
     .run = create,
 };
 
@@ -98,8 +101,8 @@ const struct evd_ctl_verb evd_ctl_verb_analysis_update = {
     EVD_CTL_PROJECT_VERB("analysis update", "ANALYSIS FILE", FILE, 2, EVD_CTL_CHANGING, 0),
     .summary = "Replace an analysis's definition.",
     .details = "FILE is JSON with baseVersion and a definition, and optionally the sorting of arms. analysis list "
-               "--json has the current ones. Add \"resetsOmitted\": true to remove the last of the newer settings, "
-               "such as peto.",
+               "--json has the current ones. A definition that omits a stored setting is refused. Set it to null "
+               "to clear it.",
     .run = update,
 };
 
@@ -115,6 +118,41 @@ const struct evd_ctl_verb evd_ctl_verb_analysis_delete = {
     EVD_CTL_PROJECT_VERB("analysis delete", "ANALYSIS", ID, 1, EVD_CTL_CHANGING, EVD_CTL_TAKES(BASE_VERSION)),
     .summary = "Delete an analysis.",
     .run = delete_analysis,
+};
+
+static enum evd_ctl_exit show_arms(struct evd_ctl *ctl, json_t *view) {
+    return evd_ctl_print_file(ctl, json_pack("{sO}", "sorting", json_object_get(view, "sorting")));
+}
+
+static enum evd_ctl_exit arms(struct evd_ctl *ctl) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_PROPOSE_ANALYSES, NULL, NULL);
+    struct evd_ctl_answer response;
+    call.path = evd_text_print(&ctl->arena, "%s?withProtocol=false", call.path).bytes;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    status = show_arms(ctl, response.json);
+    evd_ctl_answer_done(&response);
+    return status;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_arms = {
+    EVD_CTL_PROJECT_VERB("analysis arms", "", TEXT, 0, EVD_CTL_ASKING, 0),
+    .summary = "Print the sorting of arms as a file to edit.",
+    .details = "The names that wait come last, each with an intervention of its own. Change interventionId to join "
+               "two, or remove it from an arm that is not analysed.",
+    .example = "evidencectl analysis arms >arms.json",
+    .run = arms,
+};
+
+static enum evd_ctl_exit group(struct evd_ctl *ctl) {
+    return evd_ctl_post_file(ctl, EVD_CTL_PATH_SORT_ARMS, NULL, ctl->operands[0]);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_group = {
+    EVD_CTL_PROJECT_VERB("analysis group", "FILE", FILE, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Replace the sorting of arms into interventions.",
+    .details = "FILE is JSON, as analysis arms prints it.",
+    .run = group,
 };
 
 static void add_waiting_names(const json_t *view, const char *list) {

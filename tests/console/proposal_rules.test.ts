@@ -1,7 +1,7 @@
 // Which proposals are shown, what their sides are called, and the Overview's count of what is left to finalise.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { offersOf, withProtocolNames } from '../../web/src/pages/analyses/proposals/offers.js';
+import { offersOf } from '../../web/src/pages/analyses/proposals/offers.js';
 import { suggestedSorting } from '../../web/src/pages/analyses/sorting/late-arms.js';
 import { funnelOf } from '../../web/src/rules/funnel.js';
 
@@ -51,22 +51,6 @@ test('a late study’s arms are suggested for the sides of the only comparison, 
   assert.equal(suggested(['Surgery', 'Drug*']), 'Surgery of 3');
   assert.equal(suggested(['Low', 'Care*'], { stored: ['drug', 'control', 'apart'] }), 'Low Care of 5');
   assert.equal(suggested(['Low', 'Care*'], { comparators: [] }), 'Low Care of 4');
-});
-
-test('a side of several arms takes the protocol’s words if they are short and distinct', () => {
-  const sorting = {
-    version: 0,
-    interventions: [
-      { id: 'i1', name: 'Intervention' },
-      { id: 'i2', name: 'Placebo' },
-    ],
-    arms: ['Aspirin', 'Heparin', 'Placebo'].map((arm, at) => ({ arm, interventionId: at < 2 ? 'i1' : 'i2' })),
-  };
-  const names = (intervention: string) =>
-    withProtocolNames(sorting, { intervention, comparator: 'Any control' }).interventions.map(({ name }) => name);
-  assert.deepEqual(names('Antithrombotics.'), ['Antithrombotics', 'Placebo']);
-  assert.deepEqual(names('Any antithrombotic drug, at any dose and by any route'), ['Intervention', 'Placebo']);
-  assert.deepEqual(names('placebo'), ['Intervention', 'Placebo']);
 });
 
 test('studies whose final answers stand while more waits are never called “0 finalised”', () => {

@@ -473,6 +473,9 @@ test('evidencectl stores and pools an analysis, which the archives and a dump th
   writeFileSync(token, review.admin.token, { mode: 0o600 });
   const run = (...words: string[]) =>
     ctl([...words, '--token-file', token, '--server', daemon.api, '--project', review.project]);
+  assert.match(run('analysis', 'proposals'), /1 +2 +MD +Drug +Control +Pain/);
+  writeFileSync(file, run('analysis', 'arms'));
+  run('analysis', 'group', file);
   assert.match(run('analysis', 'proposals'), /1 +1 +MD +Drug +Placebo +Pain at 12 weeks/);
   const draft = JSON.parse(run('analysis', 'draft', '1'));
   writeFileSync(file, JSON.stringify(draft));

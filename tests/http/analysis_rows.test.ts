@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { confirm, pooled, proposed } from './support/analyses.js';
+import { changed, confirm, pooled, proposed } from './support/analyses.js';
 import { archive } from './support/archive.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
@@ -31,8 +31,8 @@ const subtotals = ({ subgroups }: Result) => subgroups.map(({ name, pooled }) =>
 const LOWER = { scale: 'VAS', direction: 'lower' };
 
 async function edited(review: Review, { analysis }: Result, changes: object): Promise<Result> {
-  const request = { baseVersion: analysis.version, definition: { ...analysis.definition, ...changes } };
-  await body(review.admin.post(`${review.path}/analyses/${analysis.id}`, { ...request, resetsOmitted: true }));
+  const request = { baseVersion: analysis.version, definition: changed(analysis.definition, changes) };
+  await body(review.admin.post(`${review.path}/analyses/${analysis.id}`, request));
   return pooled(review, analysis.id);
 }
 

@@ -112,15 +112,6 @@ test('a default that a version has published is a plan', async () => {
   ]);
 });
 
-test('an update that names no model goes on following the methods', async () => {
-  const review = await gradedReview(daemon);
-  await chooseMethods(review, { model: 'derSimonianLaird', hartungKnapp: true });
-  const { id, version, definition } = (await plan(review)).items[0]!;
-  const renamed = { ...definition, name: 'Renamed', model: undefined, hartungKnapp: undefined };
-  await body(review.admin.post(`${review.path}/analyses/${id}`, { baseVersion: version, definition: renamed }));
-  assert.deepEqual(await models(review), Array(2).fill('derSimonianLaird HK'));
-});
-
 test('a GLMM is a model of its own', async () => {
   const review = await gradedReview(daemon);
   const { definition } = (await plan(review)).items[0]!;

@@ -109,7 +109,7 @@ test('a proportion of a huge population has the right interval and size', async 
   // These logits are too far apart for the proposed GLMM.
   assert.match((await pooled(review, analysis.id)).warning!, /did not converge/);
   const definition = { ...analysis.definition, glmm: false };
-  await post(review, `analyses/${analysis.id}`, { baseVersion: analysis.version, definition, resetsOmitted: true });
+  await post(review, `analyses/${analysis.id}`, { baseVersion: analysis.version, definition });
   const [none, half] = (await pooled(review, analysis.id)).rows.map(({ interval }) => Number(interval!.upper));
   assert.equal(none!.toPrecision(4), (-Math.log(0.025) / 4e15).toPrecision(4));
   assert.equal(half!.toFixed(10), (0.5 + 1.96 * Math.sqrt(0.25 / 4e15)).toFixed(10));

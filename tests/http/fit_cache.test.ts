@@ -1,6 +1,7 @@
 // Fits and hints from the cache equal uncached ones, whichever member of the analysis changes. SEED chooses other rows.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { changed } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { schemaNamed } from './support/contract.js';
 import { Daemon } from './support/daemon.js';
@@ -77,6 +78,7 @@ function changesOf({ analyses, first, question, only }: Imported): Record<string
     predictionInterval: [{ ...TWO_LEVELS, predictionInterval: 't' }],
     asymmetryTest: [{ asymmetryTest: 'none' }],
     freemanTukey: [{ ...ONE_GROUP, measure: 'proportion', freemanTukey: true }],
+    criticalRisk: [{ criticalRisk: 'included' }],
     neitherBetter: [{ better: undefined, neitherBetter: true }],
   };
 }
@@ -101,9 +103,10 @@ test('a cached fit equals an uncached one after each member of its definition ch
     }
   }
 
+  const cleared = Object.fromEntries(members.map((member) => [member, null]));
   let baseVersion = 1;
   for (const change of [...Object.values(changes).flat(), {}]) {
-    const request = { baseVersion: baseVersion++, definition: { ...definition, ...change }, resetsOmitted: true };
+    const request = { baseVersion: baseVersion++, definition: changed(cleared, { ...definition, ...change }) };
     const { status, text } = await admin.post(`${path}/analyses/${id}`, request);
     assert.equal(status, 200, `${JSON.stringify(change)}: ${text}`);
     await compare(JSON.stringify(change));

@@ -135,15 +135,6 @@ test('the protocol has the kind and the subjects that the file or the person sta
   await assert.rejects(scopeOf('', { kind: 'trials' }), /What kind of question/);
 });
 
-test('a script that expects no statements after an import may still send the first', async () => {
-  const { review, get } = await importFile(daemon, revManFile([ASPIRIN], 'TYPE="INTERVENTION"'));
-  const set = (statements: object) => review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements });
-  assert.equal((await set({ kind: 'association' })).json.outcome, 'StaleBase');
-  assert.equal((await set({ funding: 'None' })).json.version, 2);
-  assert.equal((await set({ funding: 'A grant' })).json.outcome, 'StaleBase');
-  assert.deepEqual((await get('/protocol')).statements, { funding: 'None', kind: 'intervention' });
-});
-
 const sheetOf = (first: string, second: string, control = 'Placebo') => `Study,Outcome,Arm,Events,n
 Lund 2020,${first},Drug,5,100
 Lund 2020,${first},${control},10,100

@@ -1,7 +1,7 @@
 // The paper of an imported review claims no more than its file shows.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { chooseMethods, redefine } from './support/analyses.js';
+import { chooseMethods, redefine, restate } from './support/analyses.js';
 import { Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { rateAll } from './support/grade.js';
@@ -316,15 +316,12 @@ test('nor is renaming an imported outcome after a version, and a reference keeps
 
 test('a review of single groups calls its proportions what its protocol calls them', async () => {
   const sheet = 'Study,Outcome,Cases,Participants\nLee 2020,HIV,3,40\nKim 2021,HIV,5,60';
-  const { review, get } = await importFile(daemon, sheet, { direction: 'lower' });
-  const state = async (statements: object) =>
-    body(review.admin.post(`${review.path}/protocol`, { baseVersion: (await get('/protocol')).version, statements }));
-  await state({ kind: 'singleGroup', proportionName: 'prevalence' });
-  await state({ funding: 'None' });
+  const { review } = await importFile(daemon, sheet, { direction: 'lower' });
+  await restate(review, { kind: 'singleGroup', proportionName: 'prevalence' });
   const [row] = await rateAll(review, {}, { outcomePhrase: 'infection with HIV' });
   assert.match(row!.statement!, /the prevalence of infection with HIV .*is about/);
   assert.match(textOf(await manuscriptOf(review)), /the pooled prevalence /);
-  await state({ proportionName: '' });
+  await restate(review, { proportionName: '' });
   assert.match(textOf(await manuscriptOf(review)), /frequency of infection with HIV .*is about/);
 });
 

@@ -81,38 +81,22 @@ test('the analysis holds the event of an outcome that is not listed, and a clien
   const id = await made.analyse('Time to recovery', 'HR', { event: { name: 'recovery', is: 'wanted' } });
   const { analysis, better, rows } = await pooled(made.review, id);
   assert.deepEqual([better, rows.length], ['higher', 1]);
-  const definition = { ...analysis.definition, event: undefined, hartungKnapp: true };
-  await made.post(`analyses/${id}`, { baseVersion: 1, definition });
-  assert.equal((await pooled(made.review, id)).better, 'higher');
-  await made.post(`analyses/${id}`, { baseVersion: 2, definition, resetsOmitted: true });
+  await made.post(`analyses/${id}`, { baseVersion: 1, definition: { ...analysis.definition, event: null } });
   assert.equal((await pooled(made.review, id)).unconfirmed, true);
 });
 
-test('an update that omits that neither side is better is refused, unless it names a side', async () => {
+test('an update that omits that neither side is better is refused', async () => {
   const made = await Meanings.of(daemon, [cure], [trial(counts({ outcome: 'Referral' }, 20, 30))]);
   await made.sortArms(['Drug'], ['Placebo']);
   const id = await made.analyse('Referral', 'RR', { neitherBetter: true });
   const definition = { ...(await pooled(made.review, id)).analysis.definition, neitherBetter: undefined };
   const { json } = await made.review.admin.post(`${made.review.path}/analyses/${id}`, { baseVersion: 1, definition });
   assert.equal(json.errors[0].pointer, '/definition/neitherBetter');
-  await made.post(`analyses/${id}`, { baseVersion: 1, definition: { ...definition, better: 'lower' } });
+  await made.post(`analyses/${id}`, {
+    baseVersion: 1,
+    definition: { ...definition, neitherBetter: null, better: 'lower' },
+  });
   assert.equal((await pooled(made.review, id)).better, 'lower');
-});
-
-test('an omitted event stays with its outcome when names are swapped', async () => {
-  const listed = (...labels: string[]): Listed[] =>
-    labels.map((label, at) => ({ id: `o${at}`, label, outcome: { type: 'estimate' } }));
-  const study = trial(hazardRatio({ listed: 'o0' }, 0.7), hazardRatio({ listed: 'o1' }, 1.5));
-  const made = await Meanings.of(daemon, listed('First', 'Second'), [study]);
-  await made.sortArms(['Drug'], ['Placebo']);
-  const kept = await made.analyse('First', 'HR', { event: DEATH });
-  const moved = await made.analyse('First', 'HR', { event: DEATH });
-  await made.list(listed('Second', 'First'));
-  const definition = { ...(await pooled(made.review, kept)).analysis.definition, event: undefined };
-  await made.post(`analyses/${kept}`, { baseVersion: 1, definition });
-  assert.equal((await pooled(made.review, kept)).better, 'lower');
-  await made.post(`analyses/${moved}`, { baseVersion: 1, definition: { ...definition, outcomes: ['First'] } });
-  assert.equal((await pooled(made.review, moved)).unconfirmed, true);
 });
 
 test('an update that would reverse the better side by omitting the event is refused', async () => {
@@ -127,12 +111,8 @@ test('an update that would reverse the better side by omitting the event is refu
   assert.deepEqual([json.outcome, json.errors[0].pointer], ['ValidationFailed', '/definition/event']);
   await made.post(`analyses/${id}`, { baseVersion: 1, definition: { ...definition, event: DEATH } });
   assert.equal((await pooled(review, id)).better, 'lower');
-  await made.post(`analyses/${id}`, { baseVersion: 2, definition, resetsOmitted: true });
+  await made.post(`analyses/${id}`, { baseVersion: 2, definition: { ...definition, event: null } });
   assert.equal((await pooled(review, id)).better, 'higher');
-
-  const agreeing = await made.analyse('Survival', 'RR', { better: 'lower', event: DEATH });
-  await made.post(`analyses/${agreeing}`, { baseVersion: 1, definition: { ...definition, better: 'lower' } });
-  assert.equal((await pooled(review, agreeing)).better, 'lower');
 });
 
 test('two outcomes with one kind of event are pooled, and wanted events never join unwanted ones', async () => {
@@ -627,7 +607,7 @@ test('the subgroups of an animal review are of animals', async () => {
   const analysisId = await made.analyse('Death', 'RR', { subgroupsWithin: 'participants' });
   const rows = [{ id: 'r', outcome: 'Death', analysisId, subgroup: 'All participants' }];
   await made.post('grade-tables', { definition: { interventionId: 'i0', comparatorId: 'i1', rows } });
-  await made.post('protocol', { baseVersion: 1, statements: { subjects: 'animals' } });
+  await made.post('protocol', { baseVersion: 1, statements: { kind: 'intervention', subjects: 'animals' } });
   assert.equal((await summaryOf(made.review)).tables[0]!.rows[0]!.studyCount, 1);
   const result = await pooled(made.review, analysisId);
   assert.equal(result.rows[0]!.subgroup, 'All animals');

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { activate } from './support/activation.js';
-import { chooseMethods, confirm, pooled, redefine } from './support/analyses.js';
+import { chooseMethods, confirm, pooled, redefine, restate } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
@@ -104,12 +104,12 @@ test('the authors can state that nothing was amended, until an amendment is reco
 
 test('a registration may have been amended although there was no protocol', async () => {
   const { review } = await analysed(3);
-  const sectionAfter = async (baseVersion: number, statements: object) => {
-    await body(review.admin.post(`${review.path}/protocol`, { baseVersion, statements }));
+  const sectionAfter = async (statements: object) => {
+    await restate(review, statements);
     return textOf(await manuscriptOf(review), 'amendments');
   };
-  assert.match(await sectionAfter(0, { noProtocol: true }), /\[Say whether the protocol was amended/);
-  assert.match(await sectionAfter(1, { noProtocol: true, notRegistered: true }), /There was no protocol to amend/);
+  assert.match(await sectionAfter({ noProtocol: true }), /\[Say whether the protocol was amended/);
+  assert.match(await sectionAfter({ noProtocol: true, notRegistered: true }), /There was no protocol to amend/);
 });
 
 test('leaving out another study is not a new reason for the first', async () => {
@@ -192,15 +192,16 @@ test('what the last release cannot read waits for the activation', async (contex
   const review = await reviewOf(held, [trial(0), trial(1)], TRIAL_QUESTIONS);
   const { definition } = (await pooled(review, await confirm(review))).analysis;
   const { methods } = await body(review.admin.get(`${review.path}/analyses`));
+  const cleared = { noAmendments: null, subjects: null, subjectsName: null, proportionName: null };
   const attempts: [string, object][] = [
     ['analyses', { definition: { ...definition, ...CORRELATED } }],
     ['analyses', { definition: { ...definition, predictionInterval: 't' } }],
     ['analyses', { definition: { ...definition, asymmetryTest: 'peters' } }],
     ['analyses', { definition: { ...definition, subgroupQuestionId: '$year' } }],
     ['protocol', { baseVersion: 0, statements: { noAmendments: true } }],
-    ['protocol', { baseVersion: 1, statements: { subjects: 'other', subjectsName: 'eyes' } }],
-    ['protocol', { baseVersion: 2, statements: { kind: 'singleGroup', proportionName: 'prevalence' } }],
-    ['protocol', { baseVersion: 3, statements: { aiUse: 'None' } }],
+    ['protocol', { baseVersion: 1, statements: { ...cleared, subjects: 'other', subjectsName: 'eyes' } }],
+    ['protocol', { baseVersion: 2, statements: { ...cleared, kind: 'singleGroup', proportionName: 'prevalence' } }],
+    ['protocol', { baseVersion: 3, statements: { ...cleared, kind: 'singleGroup', aiUse: 'None' } }],
     ['protocol/methods', { methods: { ...methods, beggTest: true } }],
   ];
   for (const [path, request] of attempts) {

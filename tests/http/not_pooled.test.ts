@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { confirm, pooled, proposed } from './support/analyses.js';
+import { changed, confirm, pooled, proposed } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { ctl, dataOf } from './support/integrity.js';
@@ -34,8 +34,8 @@ const lines = async (review: Review) =>
   (await listed(review)).map(({ label, result, n, reason }) => [label.slice(0, 2), result, n, reason].join('|'));
 
 async function edited(review: Review, { analysis }: Result, changes: object): Promise<Result> {
-  const request = { baseVersion: analysis.version, definition: { ...analysis.definition, ...changes } };
-  await body(review.admin.post(`${review.path}/analyses/${analysis.id}`, { ...request, resetsOmitted: true }));
+  const request = { baseVersion: analysis.version, definition: changed(analysis.definition, changes) };
+  await body(review.admin.post(`${review.path}/analyses/${analysis.id}`, request));
   return pooled(review, analysis.id);
 }
 

@@ -117,7 +117,7 @@ test('a copy is recognised although only the main analysis names its event', asy
   );
   const { id } = (await get('/analyses')).items[0];
   await redefine(review, id, { name: 'Mortality', role: 'main', event: { name: 'fatal stroke', is: 'unwanted' } });
-  await copy(review, id, { role: 'other', event: undefined });
+  await copy(review, id, { role: 'other', event: undefined, predictionInterval: null, asymmetryTest: null });
   assert.doesNotMatch(textOf((await partsOf(review)).supplement), /analysis 2|^2: /im);
 });
 

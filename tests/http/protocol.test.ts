@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { chooseMethods } from './support/analyses.js';
+import { chooseMethods, redefine } from './support/analyses.js';
 import type { Caller, Reply, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
@@ -43,15 +43,6 @@ test('of two edits of one version, one is stored and the other is refused', asyn
   assert.deepEqual(replies.map(refusal).sort(), ['StaleBase', undefined]);
   const { version, statements } = await read(review, await review.member('reviewer'));
   assert.deepEqual([version, statements], [1, { question: replies[0]!.status === 200 ? 'A' : 'B' }]);
-});
-
-test('the declaration on AI outlasts a client that does not know it, until an empty text clears it', async () => {
-  const review = await Review.create(daemon);
-  await body(state(review, 0, { aiUse: 'None' }));
-  await body(state(review, 1, { funding: 'A grant' }));
-  assert.deepEqual((await read(review)).statements, { funding: 'A grant', aiUse: 'None' });
-  await body(state(review, 2, { aiUse: '' }));
-  assert.deepEqual((await read(review)).statements, {});
 });
 
 test('bad input is refused with its cause', async () => {
@@ -164,9 +155,13 @@ test('outcomes and analyses are amended after the first saved form, however long
   const { id } = await body(post(review, 'analyses', { definition }));
   await chooseMethods(review, {});
   const reviewer = await review.member('reviewer');
+  const stored = (await body(review.admin.get(`${review.path}/analyses`))).items[0].definition;
+  const cleared = { hartungKnapp: null, exclusions: null, subgroupsWithin: null };
   let baseVersion = 1;
   const update = (changes: object) =>
-    body(post(review, `analyses/${id}`, { baseVersion: baseVersion++, definition: { ...definition, ...changes } }));
+    body(
+      post(review, `analyses/${id}`, { baseVersion: baseVersion++, definition: { ...cleared, ...stored, ...changes } }),
+    );
   for (let count = 0; count < 220; count++) await update({ hartungKnapp: count % 2 === 0 });
   await body(reviewer.post(`${review.session(review.studies[0]!)}/save`, review.body({ done: true })));
   assert.deepEqual(await summaries(review), []);
@@ -212,7 +207,7 @@ test('an amendment names a subgroup that was added', async () => {
   await review.addStudies([{ title: 'A' }]);
   const { id } = await body(post(review, 'analyses', { definition: definitionWith('Men') }));
   await body((await review.member('reviewer')).post(`${review.session()}/save`, review.body({ done: true })));
-  await body(post(review, `analyses/${id}`, { baseVersion: 1, definition: definitionWith('Men', 'Women') }));
+  await redefine(review, id, definitionWith('Men', 'Women'));
   await republish(review, listing('Men', 'Women'));
   const { amendments } = await body(review.admin.get(`${review.path}/protocol`));
   assert.deepEqual(

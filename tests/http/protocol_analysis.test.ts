@@ -30,7 +30,7 @@ const THREE = [
 
 const nameOf = (label: string) => label.replace(' n.d.', '');
 const protocolOf = async (made: Meanings): Promise<Schemas['ProtocolProposals']> =>
-  (await made.get('analysis-proposals?withProtocol=true')).protocol;
+  (await made.get('analysis-proposals')).protocol;
 const rowsOf = ({ rows }: Schemas['ProtocolProposal']) =>
   rows.map(
     (row) =>
@@ -57,7 +57,7 @@ async function confirmed(made: Meanings, at = 0): Promise<Schemas['AnalysisResul
 test('three trials with their own arms and times are one proposal, which leaves no problem behind', async () => {
   const made = await Meanings.of(daemon, OUTCOMES, THREE);
   const { proposals, protocol: unasked } = await proposed(made.review);
-  assert.equal(unasked, undefined, 'nothing is pooled for a client that does not ask');
+  assert.equal(unasked, undefined, 'a client can ask for the interventions apart');
   const protocol = await protocolOf(made);
   assert.deepEqual(
     proposals.map(({ studyCount }) => studyCount),

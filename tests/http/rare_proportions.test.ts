@@ -28,8 +28,8 @@ async function cohorts(counts = EVENTS, sizes = SIZES) {
     id,
     definition,
     copy: (changes: object) => review.admin.post(`${review.path}/analyses`, changed(changes)),
-    update: (changes: object, rest = {}) =>
-      review.admin.post(`${review.path}/analyses/${id}`, { baseVersion: version, ...changed(changes), ...rest }),
+    update: (changes: object) =>
+      review.admin.post(`${review.path}/analyses/${id}`, { baseVersion: version, ...changed(changes) }),
   };
 }
 
@@ -60,7 +60,7 @@ test('inverse variance gets a caution, and no client drops the GLMM unawares', a
   const { review, id, update, copy } = await cohorts();
   assert.equal((await copy({ measure: 'correlation' })).json.errors[0].pointer, '/definition/glmm');
   assert.equal((await update({ glmm: undefined })).json.errors[0].pointer, '/definition/glmm');
-  await body(update({ glmm: undefined }, { resetsOmitted: true }));
+  await body(update({ glmm: null }));
   assert.match((await pooled(review, id)).cautions!, /towards 50%, which a binomial-normal model \(GLMM\) avoids/);
 });
 

@@ -79,11 +79,10 @@ async function analysed(papers: (() => Tree)[], settings: object) {
   return { review, id, result: await pooled(review, id) };
 }
 
-const update = (review: Review, { analysis }: Result, changes: object, rest = {}) =>
+const update = (review: Review, { analysis }: Result, changes: object) =>
   review.admin.post(`${review.path}/analyses/${analysis.id}`, {
     baseVersion: analysis.version,
     definition: { ...analysis.definition, ...changes },
-    ...rest,
   });
 
 const mixed = () => [paper({ m: arms([2]), r: arms([50]) }), paper({ m: arms([4]) }), paper({ r: arms([60]) })];
@@ -307,6 +306,6 @@ test('a restriction that keeps nothing is refused, and no client drops one unawa
     assert.equal(await pointerOf([MICE, { questionId: 'dose', ...fault }]), '/definition/restrictions/1');
   assert.equal(await pointerOf(undefined), '/definition/restrictions');
 
-  await body(update(review, result, { restrictions: undefined }, { resetsOmitted: true }));
+  await body(update(review, result, { restrictions: null }));
   assert.deepEqual(reasons(await pooled(review, id)), Array(3).fill('pooled'));
 });

@@ -66,9 +66,12 @@ test('a new review states its scope, and a client that leaves it out does not er
   assert.equal(first.version, 1);
   assert.deepEqual(first.statements, scope);
 
-  await body(admin.post(path, { baseVersion: 1, statements: { question: 'Why?' } }));
-  assert.deepEqual((await body(admin.get(path))).statements, { ...scope, question: 'Why?' });
-  await body(admin.post(path, { baseVersion: 2, statements: { subjects: 'people' } }));
+  const { json } = await admin.post(path, { baseVersion: 1, statements: { question: 'Why?' } });
+  assert.deepEqual(
+    json.errors.map(({ pointer }: { pointer: string }) => pointer),
+    ['/statements/kind', '/statements/subjects'],
+  );
+  await body(admin.post(path, { baseVersion: 1, statements: { ...scope, subjects: 'people' } }));
   assert.deepEqual((await body(admin.get(path))).statements, { kind: 'association', subjects: 'people' });
 });
 

@@ -121,23 +121,22 @@ test('a main analysis is in the paper, and each other one has a row there', asyn
   assert.doesNotMatch(textOf(supplement, 'collection'), /approved without changes/);
 });
 
-test('only main analyses are proposed for the summary of findings, and an older client keeps a role', async () => {
+test('only main analyses are proposed for the summary of findings, and no update drops a role unawares', async () => {
   const { review, main, common } = await variedReview();
   const proposed = async () => (await summaryOf(review)).proposals[0]!.definition.rows.map((row) => row.analysisId);
-  const update = async (changes: object, resetsOmitted?: boolean) => {
+  const update = async (changes: object) => {
     const { version, definition } = (await pooled(review, common)).analysis;
-    const request = { baseVersion: version, definition: { ...definition, ...changes }, resetsOmitted };
+    const request = { baseVersion: version, definition: { ...definition, ...changes } };
     return review.admin.post(`${review.path}/analyses/${common}`, request);
   };
   assert.deepEqual(await proposed(), [main]);
-  await body(update({ role: undefined, name: 'Renamed' }));
-  assert.equal((await pooled(review, common)).analysis.definition.role, 'sensitivity');
+  assert.equal((await update({ role: undefined })).json.errors[0].pointer, '/definition/role');
   const unknown = await update({ role: 'primary' });
   assert.equal(unknown.status, 400);
   assert.match(unknown.text, /role/);
 
   const { amendments } = await read(review, '/protocol');
-  await body(update({ role: undefined }, true));
+  await body(update({ role: null }));
   assert.deepEqual(await proposed(), [main, common]);
   assert.deepEqual((await read(review, '/protocol')).amendments, amendments, 'a role is no amendment');
 });

@@ -1,7 +1,7 @@
 // A true result must not become a false claim: each conclusion has all its parts, and a contradicted choice is a finding.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { confirm, pooled, proposed, redefine } from './support/analyses.js';
+import { confirm, pooled, proposed, redefine, restate } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { analyseAll, judgement, rateAll, seen, stateKind, summaryOf } from './support/grade.js';
@@ -271,8 +271,8 @@ test('comparisons of one row each share a table, in which each keeps its footnot
   const made = await review([of('Aspirin'), of('Heparin')]);
   const post = (path: string, request: object) => body(made.admin.post(`${made.path}/${path}`, request));
   const { proposals, sorting } = await proposed(made);
-  for (const [at, { definition }] of proposals.entries())
-    await post('analyses', { definition: { ...definition, ...DEATH }, sorting: at === 0 ? sorting : undefined });
+  await post('interventions', { sorting });
+  for (const { definition } of proposals) await post('analyses', { definition: { ...definition, ...DEATH } });
   for (const { definition } of (await summaryOf(made)).proposals) await post('grade-tables', { definition });
   const { tables } = await summaryOf(made);
   for (const { id, title, rows } of tables) {
@@ -340,21 +340,9 @@ test('9 fewer per 1,000 is not a large reduction where 50 is the least that matt
 test('other subjects are called what the protocol calls them', async () => {
   const made = await analyseAll(await review([counts('Rupture', 9, 18)]));
   await manuscriptOf(made);
-  const statements = { subjects: 'other', subjectsName: 'aneurysms' };
-  await body(made.admin.post(`${made.path}/protocol`, { baseVersion: 1, statements }));
+  await restate(made, { subjects: 'other', subjectsName: 'aneurysms' });
   await rateAll(made);
   const text = textOf(await manuscriptOf(made));
   assert.match(text, /In 1 study with 2,000 aneurysms.*Aneurysms \(studies\)/s);
   assert.doesNotMatch(text, /participant|sample/i);
-});
-
-test('a client that omits the name of the subjects keeps it, and an empty one clears it', async () => {
-  const made = await review([counts('Rupture', 9, 18)]);
-  async function nameAfter(baseVersion: number, statements: object) {
-    await body(made.admin.post(`${made.path}/protocol`, { baseVersion, statements }));
-    return (await body(made.admin.get(`${made.path}/protocol`))).statements.subjectsName;
-  }
-  assert.equal(await nameAfter(1, { subjects: 'other', subjectsName: 'eyes' }), 'eyes');
-  assert.equal(await nameAfter(2, { funding: 'None' }), 'eyes');
-  assert.equal(await nameAfter(3, { subjectsName: '' }), undefined);
 });

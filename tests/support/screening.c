@@ -101,7 +101,9 @@ static void set_up(struct run *run) {
     step(run, &evd_command_publish_form, 0, 0, json_of("{'baseVersion':2}"));
 }
 
-#define ANALYSIS "'definition':{'name':'A','formId':%s,'outcomes':['O'],'times':[''],'measure':'proportion'}"
+#define ANALYSIS                                                                                                       \
+    "'definition':{'name':'A','formId':%s,'outcomes':['O'],'times':[''],'measure':'proportion','model':'reml',"        \
+    "'biasFormId':null,'predictionInterval':null,'asymmetryTest':null,'criticalRisk':null}"
 
 #define GRADE_TABLE                                                                                                    \
     "'definition':{'rows':[{'id':'n','outcome':'O','narrative':'N','studyCount':%d},{'id':'a','outcome':'A','"         \

@@ -200,7 +200,7 @@ static void add_options(struct evd_glossary *glossary, const struct evd_form_ver
     }
 }
 
-static void add_time(struct evd_glossary *glossary, const struct evd_form_version *version) {
+static void add_version(struct evd_glossary *glossary, const struct evd_form_version *version) {
     struct evd_glossary_form **form = &glossary->forms;
     while (*form != NULL && !evd_uuid_equal((*form)->id, version->form))
         form = &(*form)->next;
@@ -216,6 +216,9 @@ static void add_time(struct evd_glossary *glossary, const struct evd_form_versio
     EVD_LIST_PUT(glossary->arena, times, NULL, &version->published_at);
     (*form)->published_ms = times.items;
     (*form)->last_seq = version->seq;
+    (*form)->judges_bias = false;
+    for (size_t i = 0; i < version->questions.count; i++)
+        (*form)->judges_bias |= evd_question_judges_bias(&version->questions.items[i]);
 }
 
 static void note_asked(struct evd_glossary *glossary, const struct evd_form_version *version,
@@ -238,7 +241,7 @@ void evd_glossary_add(struct evd_glossary *glossary, const struct evd_form_versi
                       struct evd_arena *scratch) {
     const struct evd_question *questions = version->questions.items, *end = questions + version->questions.count;
     bool asks_outcome = false;
-    add_time(glossary, version);
+    add_version(glossary, version);
     glossary->has_later_versions |= version->seq > 1;
     glossary->digest = evd_made_id("glossary", glossary->digest, version->form, (uint64_t)version->published_at);
     for (const struct evd_question *each = questions; each < end; each++)
@@ -313,4 +316,8 @@ void evd_glossary_finish(struct evd_glossary *glossary, struct evd_arena *scratc
     }
     for (const struct evd_glossary_entry *entry = glossary->entries; entry != NULL; entry = entry->next)
         if (evd_uuid_equal(entry->scope, evd_outcome_scope(entry->form))) note_changed_names(glossary, entry);
+}
+
+struct evd_text evd_glossary_unit(const struct evd_glossary_entry *outcome) {
+    return outcome->last_unit == NULL ? EVD_TEXT("") : outcome->last_unit->label;
 }

@@ -68,6 +68,7 @@ static evd_uuid cache_id(struct evd_call *call, const struct evd_analysis_head *
         const struct evd_argument given = evd_call_argument(call, *parameter);
         evd_buffer_add(&key, &given.count, sizeof given.count);
         evd_buffer_add(&key, &given.number, sizeof given.number);
+        evd_buffer_add_byte(&key, given.is_false);
         evd_buffer_add(&key, &given.id, sizeof given.id);
         for (size_t i = 0; (*parameter)->kind == EVD_PARAMETER_TEXT && i < given.count; i++)
             add_to_key(&key, given.texts[i]);

@@ -3,8 +3,12 @@ import type { Schemas } from './caller.js';
 import type { Review } from './review.js';
 import { body } from './screening.js';
 
-export const proposed = (review: Review): Promise<Schemas['AnalysisProposals']> =>
-  body(review.admin.get(`${review.path}/analysis-proposals`));
+/** The proposals that keep the interventions apart. A release before 0.9.0 has no others, and refuses the parameter. */
+export async function proposed(review: Review): Promise<Schemas['AnalysisProposals']> {
+  const path = `${review.path}/analysis-proposals`;
+  const apart = await review.admin.get(`${path}?withProtocol=false`);
+  return body(apart.status === 400 ? review.admin.get(path) : Promise.resolve(apart));
+}
 
 /** Also checks that every study has either rows or a reason, and that cached data give the same plot. */
 export async function pooled(review: Review, id: string, query = ''): Promise<Schemas['AnalysisResult']> {
@@ -24,16 +28,20 @@ export async function pooled(review: Review, id: string, query = ''): Promise<Sc
   return result;
 }
 
-/** Stores the first proposal with these changes, and returns its id. A sham's comes last. */
+/** Accepts the suggestion for every arm, stores the first proposal with these changes, and returns its id. A sham's comes last. */
 export async function confirm(review: Review, changes: object = {}): Promise<string> {
-  const { proposals, sorting } = await proposed(review);
+  const { proposals, sorting, arms } = await proposed(review);
   // Proposals with equally many studies come in the order of the arms' random ids.
   const sham = sorting.interventions.find(({ name }) => name === 'Sham');
   const { definition } =
     proposals.find((proposal) => !sham || proposal.definition.interventionId !== sham.id) ?? proposals[0]!;
-  return (
-    await body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, ...changes }, sorting }))
-  ).id;
+  const request = { definition: { ...definition, ...changes }, sorting };
+  const sides = [request.definition.interventionId, request.definition.comparatorId];
+  if (arms.some((arm) => arm.new) && sorting.interventions.some(({ id }) => !sides.includes(id))) {
+    const { version } = await body(review.admin.post(`${review.path}/interventions`, { sorting }));
+    request.sorting = { ...sorting, version };
+  }
+  return (await body(review.admin.post(`${review.path}/analyses`, request))).id;
 }
 
 /** Changes these members of the review's statistical methods. */
@@ -44,10 +52,22 @@ export async function chooseMethods(review: Review, members: Partial<Schemas['Re
   );
 }
 
+/** A stored definition with these changes, for an update. An undefined member is cleared. */
+export const changed = (stored: object, members: object): Schemas['AnalysisDefinitionInput'] =>
+  Object.fromEntries(Object.entries({ ...stored, ...members }).map(([key, value]) => [key, value ?? null])) as any;
+
 /** Changes these members of a stored analysis. */
 export async function redefine(review: Review, id: string, members: object): Promise<Schemas['AnalysisResult']> {
   const { version, definition } = (await pooled(review, id)).analysis;
-  const request = { baseVersion: version, definition: { ...definition, ...members }, resetsOmitted: true };
+  const request = { baseVersion: version, definition: changed(definition, members) };
   await body(review.admin.post(`${review.path}/analyses/${id}`, request));
   return pooled(review, id);
+}
+
+/** Replaces the protocol's statements with these. The kind of question and the subjects stay, unless they are given. */
+export async function restate(review: Review, statements: object) {
+  const { version, statements: stored }: Schemas['Protocol'] = await body(review.admin.get(`${review.path}/protocol`));
+  const cleared = Object.fromEntries(Object.keys(stored).map((name) => [name, null]));
+  const next = { ...cleared, kind: stored.kind, subjects: stored.subjects, ...statements };
+  return body(review.admin.post(`${review.path}/protocol`, { baseVersion: version, statements: next }));
 }

@@ -37,8 +37,13 @@ export async function analyseAll(review: Review): Promise<Review> {
 
 /** Replaces the protocol's statements. */
 export async function stateKind(review: Review, kind = 'intervention', subjects = 'people'): Promise<Review> {
-  const { version = 0 } = await body(review.admin.get(`${review.path}/protocol`));
-  await body(review.admin.post(`${review.path}/protocol`, { baseVersion: version, statements: { kind, subjects } }));
+  const { version = 0, statements } = await body(review.admin.get(`${review.path}/protocol`));
+  await body(
+    review.admin.post(`${review.path}/protocol`, {
+      baseVersion: version,
+      statements: { ...statements, kind, subjects },
+    }),
+  );
   return review;
 }
 

@@ -30,7 +30,8 @@ export async function analyse(review: Review, names: string[], settings: object 
     ...{ name: 'Death', formId: review.form, outcomes: ['Death'], times: ['12 weeks'], measure: 'OR' },
     ...{ interventionId: 'i0', comparatorId: `i${names.length - 1}`, ...settings },
   };
-  return (await body(review.admin.post(`${review.path}/analyses`, { definition, sorting }))).id;
+  await body(review.admin.post(`${review.path}/interventions`, { sorting }));
+  return (await body(review.admin.post(`${review.path}/analyses`, { definition }))).id;
 }
 
 export const networkSheet = async (review: Review, analysis: string, query = ''): Promise<string> =>

@@ -21,7 +21,9 @@ export type Model = keyof typeof MODELS;
 
 /** Stores an analysis of pain. */
 export async function createAnalysis({ admin, path }: Review, model: Model) {
-  const { proposals, sorting } = JSON.parse((await admin.get(`${path}/analysis-proposals`)).toString()) as Proposals;
+  const { proposals, sorting } = JSON.parse(
+    (await admin.get(`${path}/analysis-proposals?withProtocol=false`)).toString(),
+  ) as Proposals;
   const pain = proposals.find((proposal) => proposal.definition.outcomes.includes('Pain'))!;
   const definition = { ...pain.definition, ...MODELS[model], measure: 'MD' };
   const analysis = `${path}/analyses/${(await admin.post(`${path}/analyses`, { definition, sorting })).id}`;

@@ -6,9 +6,11 @@ type Proposals = { proposals: { definition: object }[]; sorting: object };
 type Changes = { analyses: { steps: unknown[] }[] };
 
 export async function createAnalyses({ admin, path }: Review): Promise<void> {
-  const { proposals, sorting } = JSON.parse((await admin.get(`${path}/analysis-proposals`)).toString()) as Proposals;
-  for (const [at, { definition }] of proposals.entries())
-    await admin.post(`${path}/analyses`, { definition, ...(at === 0 && { sorting }) });
+  const { proposals, sorting } = JSON.parse(
+    (await admin.get(`${path}/analysis-proposals?withProtocol=false`)).toString(),
+  ) as Proposals;
+  await admin.post(`${path}/interventions`, { sorting });
+  for (const { definition } of proposals) await admin.post(`${path}/analyses`, { definition });
 }
 
 /** After createAnalyses. Returns a function that reads the changes uncached. Fails unless an analysis has a step. */

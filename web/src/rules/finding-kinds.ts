@@ -88,6 +88,8 @@ const HINTS = labelled({
 const UNPOOLED: Kind['causes'] = {
   ...labelled({
     unanswered: 'A study lacks an answer that selects it',
+    criticalRisk: 'A result at critical risk of bias is pooled',
+    otherComparison: 'A study is in no analysis of its outcome',
     notJudged: 'A study’s risk of bias is not judged',
     otherOutcome: 'A study has the outcome under another name',
     needsChoice: 'A study has several results to choose from',

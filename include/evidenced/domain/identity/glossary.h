@@ -33,6 +33,7 @@ struct evd_glossary_form {
     evd_uuid id;
     int64_t first_seq, last_seq; /* of the versions that were added */
     int64_t *published_ms;       /* from `first_seq` on */
+    bool judges_bias;            /* its last version does */
 };
 
 /* A zeroed one knows nothing, and changes no name. */
@@ -58,6 +59,9 @@ evd_uuid evd_glossary_id(evd_uuid form, struct evd_text question, struct evd_tex
 evd_uuid evd_outcome_scope(evd_uuid form);
 evd_uuid evd_subgroup_scope(evd_uuid form);
 evd_uuid evd_question_scope(const struct evd_glossary *glossary, evd_uuid form, struct evd_text question);
+
+/** The unit that the form last listed for the outcome. May be empty. */
+struct evd_text evd_glossary_unit(const struct evd_glossary_entry *outcome);
 
 /** These return the main entry, or NULL. The first accepts a NULL glossary. */
 const struct evd_glossary_entry *evd_glossary_find(const struct evd_glossary *glossary, evd_uuid id);

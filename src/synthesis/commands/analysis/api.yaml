@@ -16,6 +16,7 @@ enums:
     their plots are in the supplement. `other` is for a further outcome or comparison.
   row_order: By the study's label or year, by effect, or the heaviest first.
   unanswered_rule: Whether a study, experiment or arm without the answer is in a restricted analysis.
+  critical_risk_rule: Whether an analysis pools results at critical risk of bias. ROBINS-I advises against it.
   trim_fill_estimator: How trim and fill counts the missing results. `L0` uses all ranks, and `R0` the run of the most extreme ones.
   prediction_method: How a prediction interval is calculated. `metafor` is as that package's `predict`.
   asymmetry_test: The regression test of an analysis's funnel plot. For SMDs, `egger` is that of Pustejovsky and Rodgers.
@@ -27,7 +28,10 @@ operations:
     tag: Analyses
     summary: Store an analysis
     audit: Created an analysis
-    description: Stores the definition, and the sorting of arms if one is sent. Start from a proposal of ProposeAnalyses.
+    description: >-
+      Start from the first of ProposeAnalyses's `proposals`, with its `sorting`. Omitted members get what a proposal has, and are stored:
+      the review's model and interval, `glmm`, the listed `unit`, `biasFormId`, `predictionInterval`, `asymmetryTest` and `criticalRisk`.
+      Send `null` to store none.
     request:
       definition: &definition {name: Pain at 6 weeks, formId: 3d2c1b0a-9f8e-8d7c-8b6a-594837261504, interventionId: drug, comparatorId: placebo, outcomes: [Pain], times: [6 weeks], measure: MD, unit: mm, better: lower}
       sorting: &sorting {version: 0, interventions: [{id: drug, name: Ibuprofen}, {id: placebo, name: Placebo}], arms: [{arm: Ibuprofen 400 mg, interventionId: drug}, {arm: Placebo, interventionId: placebo}, {arm: Sham}]}
@@ -37,8 +41,8 @@ operations:
     summary: Replace an analysis's definition
     audit: Changed an analysis
     description: >-
-      Results as of an earlier time keep the earlier definition. An omitted `event` is kept, unless the update changes the outcomes or
-      `better`, or has `resetsOmitted`. If losing the event would reverse which side is better, the update needs `resetsOmitted`.
+      Results as of an earlier time keep the earlier definition. Send the whole definition, as ListAnalyses has it. One that omits a stored
+      member is refused with the error `omittedSetting`, which points to that member. `null` clears it.
     request: {baseVersion: 1, definition: *definition}
     response: *stored
   DeleteAnalysis:
@@ -92,10 +96,10 @@ operations:
     tag: Analyses
     summary: Propose analyses from the final answers
     description: >-
-      Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing. Outside `protocol`, it joins
-      only arms whose names differ in their dose. A time such as "Visit 1" may be a baseline, so until it is sorted it is proposed only
+      Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing. The protocol's analyses
+      come first, with all interventions against their controls. Without any, it joins only arms whose names differ in their dose. A time such as "Visit 1" may be a baseline, so until it is sorted it is proposed only
       if there is no other. Counts are proposed as an odds ratio if a case-control study gives some of them.
-    query: {withProtocol: "Add `protocol`, which takes as long as pooling each of its proposals."}
+    query: {withProtocol: "`false` keeps the interventions apart: it omits the protocol's analyses and their two sides. By default `true`."}
     response: {proposals: [{definition: *definition, studyCount: 4, times: [{name: 6 weeks, studyCount: 4}], units: [{name: mm, studyCount: 4}]}], sorting: *sorting, arms: [], forms: [], outcomeSorting: *outcomeSorting, outcomes: [], times: []}
   ListResultsNotPooled:
     tag: Analyses
@@ -181,14 +185,16 @@ operations:
 types:
   create_analysis_request:
     description: A new analysis.
-    members: {definition: What it pools., sorting: Replaces the review's sorting in the same command.}
+    members:
+      definition: What it pools.
+      sorting: Replaces the review's sorting in the same command. A new name is stored only on one of this analysis's two sides, or as not analysed. Others wait for SortArms.
   update_analysis_request:
     description: The next version of an analysis.
     members:
       baseVersion: The version that you saw.
       definition: What it pools.
       sorting: Replaces the review's sorting in the same command.
-      resetsOmitted: Confirms that the settings which `definition` omits are to be reset. Without it, a definition that drops all settings added after release 0.5.0 is refused, because its sender may not know them.
+      resetsOmitted: Has no effect. It is read only so that a retry of an update from before 1.0 gets its receipt.
   delete_analysis_request:
     description: The analysis to delete.
     members: {baseVersion: The version that you saw.}
@@ -260,7 +266,7 @@ types:
       includes: Further such names that it holds.
       window: For subgroups by time, the times that it holds. A time goes to the first window that includes it.
       from: For subgroups by a number, the lowest that it holds, as a decimal. Ranges must not overlap.
-      to: The highest. An update that omits all stored ranges needs `resetsOmitted`.
+      to: The highest.
   intervention:
     description: What an analysis compares.
     members: {id: Any text that is unique in the review., name: Its name in the plots.}
@@ -325,7 +331,7 @@ types:
       interventionId: The intervention. Absent for a proportion, a rate or a correlation.
       comparatorId: The comparator, likewise. A single mean has none either.
       singleMean: Pool the mean of the intervention's arms, without a comparison. Needs the measure `MD`.
-      conversions: By default, none. An update that omits stored ones needs `resetsOmitted`.
+      conversions: By default, none.
       outcomes: The names that mean this outcome.
       times: The times that count, in order of preference. An empty string stands for results without a time. May be empty beside a window.
       measure: The effect measure.
@@ -334,36 +340,39 @@ types:
       neitherBetter: No side is better, so the result does not have `lacksDirection`. A stated direction or event wins.
       scales: Other units and scales.
       score: An SMD pools only these, by default final scores. A mean difference prefers them where a study has both.
-      model: By default `reml`. A new analysis that names no model and no interval gets those of the review's methods.
+      model: A new analysis that names none gets that of the review's methods. Absent means `reml`.
       hartungKnapp: Use the Hartung-Knapp interval instead of Wald's. With `glmm`, use the t distribution.
       smallStudyTests: Give the funnel plot and its tests from three studies instead of ten.
       experimentsApart: Give each independent experiment of a paper a row.
       subgroupQuestionId: Form subgroups by this question about the study, the experiment, the arm or the result, by the year, or by an appraisal's total.
       subgroupsByBias: Form subgroups by the overall risk of bias.
-      biasFormId: The form that judges the risk of bias.
+      biasFormId: The form that judges the risk of bias. A new analysis gets its own form if that does, or else the only one that does.
       biasResults: The judged results that apply, beside those that are named like the outcome.
       withoutHighRisk: Leave out studies at high, serious or critical risk of bias.
+      criticalRisk: >-
+        What becomes of results that ROBINS-I judged critical, in any form. A new analysis gets `leftOut`, or that of its main analysis.
+        Absent means that they are pooled, and the checks list them. Refused until the upgrade is activated.
       exclusions: Studies to leave out.
-      restrictions: Pool only what meets all of these. An update that omits stored ones needs `resetsOmitted`.
-      trimFillEstimator: Report trim and fill with this estimator, whatever the review's methods say. An update that omits a stored `R0` needs `resetsOmitted`.
+      restrictions: Pool only what meets all of these.
+      trimFillEstimator: Report trim and fill with this estimator, whatever the review's methods say.
       choices: Settles studies with several results for the same participants.
       window: Further times that count, after those in `times`.
       changes: A mean difference needs these before changes join final scores.
       peto: Use Peto's odds ratio. Needs the measure `OR`. Its usual model is `inverseVariance`, which is then the default.
       ratioOfMeans: Pool the ratio of the means instead of their difference. Needs the measure `MD` or `SMD`. Units need no conversion, and changes from baseline are not used.
       mantelHaenszelRandom: Take Q around the Mantel-Haenszel estimate, which RevMan calls "M-H, Random". Needs the model `derSimonianLaird`.
-      glmm: Pool a proportion or a rate in a generalised linear mixed model of the counts, in place of REML. Any other `model`, and `threeLevel`, overrule it.
+      glmm: Pool a proportion or a rate in a generalised linear mixed model of the counts, in place of REML. A new analysis of proportions that names no model gets it. Any other `model`, and `threeLevel`, overrule it.
       threeLevel: Nest the rows within their studies. Needs the model `reml` and `experimentsApart`.
       rowCorrelation: >-
         Gives each outcome, time, scale and dose a row, with cluster-robust intervals. It is the assumed correlation of rows that share
-        participants, from 0 to 0.9. Needs `threeLevel`. An update that omits it needs `resetsOmitted`.
+        participants, from 0 to 0.9. Needs `threeLevel`.
       predictionInterval: >-
-        `t` takes t with one degree of freedom fewer than there are studies, and needs five. By default `metafor`, except for correlated
-        rows. A new subgroup or sensitivity analysis takes that of its main analysis. An update that omits it keeps it, unless it has `resetsOmitted`.
+        `t` takes t with one degree of freedom fewer than there are studies, and needs five. A new analysis gets `t`, or
+        that of its main analysis. Absent means `metafor`, except for correlated rows.
       asymmetryTest: >-
         The regression test of the funnel plot. `peters` applies to odds ratios, risk ratios and proportions, and `none` also omits Begg's
-        test. By default, as the review's methods say. An update that omits it and keeps the measure keeps it, unless it has `resetsOmitted`.
-      freemanTukey: Pool proportions by the double arcsine, to continue a published review. An update that omits it needs `resetsOmitted`.
+        test. A new analysis gets `none` for proportions, and `peters` for those ratios unless the review states a test. Absent means the review's.
+      freemanTukey: Pool proportions by the double arcsine, to continue a published review.
       conventions: By default `metafor`.
       moderators: Adds a meta-regression on these questions, from the form's `moderators` and `year`, and the `appraisalTotals` of `biasFormId`.
       subgroupsWithin: Form subgroups within the studies, so that one study may have a row in each.
@@ -372,11 +381,10 @@ types:
       totals: By default, a total is drawn if no participant can be in it twice. With subgroups of participants, `all` declares that they share nobody.
       sharedControl: For a control that several subgroups share. By default each has all of it, and there is no total.
       role: >-
-        Its place in the paper. By default `main`, or `sensitivity` with `withoutHighRisk`. An update that omits it keeps it, unless it
-        has `resetsOmitted`.
+        Its place in the paper. By default `main`, or `sensitivity` with `withoutHighRisk`.
       mainAnalysisId: >-
         For a subgroup or sensitivity analysis, the one that it belongs to. By default, the main analysis of the same comparison,
-        outcomes and times. An update that omits it keeps it, unless it has `resetsOmitted`.
+        outcomes and times.
       order: The order of the rows in each subgroup. By default `label`.
       axisFrom: The left end of the forest plot's axis, as a decimal. A ratio is given as a ratio.
       axisTo: Its right end.
@@ -494,6 +502,7 @@ types:
       offeredConversions: Members of the definition's `conversions`. Each would give numbers to this study, which has no row.
       obstacles: The first few additions that would bring the study, or more of it, into the analysis.
       optionKeys: One for each of `options`.
+      criticalRisk: ROBINS-I judged a result critical that fits this analysis. The definition's `criticalRisk` says whether it is pooled.
       excludedReportIds: Reports in the definition's `exclusions` that were linked to this study or merged into it. Remove them there to put the study back.
   result_not_pooled:
     description: A final result that is in no analysis. Arms that are left out for the same reason are one entry.
@@ -705,7 +714,7 @@ types:
       intervention: The row's treated arms. Several are combined, and joined by " + ".
       comparator: Its controls, likewise.
       time: Its follow-up.
-      explanation: Why the study would wait.
+      explanation: Why the study would wait, or is left out.
   protocol_proposal:
     description: A listed outcome at each study's longest follow-up, with all interventions against their controls.
     members:
@@ -713,21 +722,22 @@ types:
       studyCount: The studies in its total. A row that is not estimable does not count.
       rows: The rows that its plot would have.
       waiting: The studies that would need attention first.
+      leftOut: The studies with a result that it leaves out for a critical risk of bias.
   protocol_proposals:
     description: The analyses that follow from the protocol's outcomes.
     members:
       sorting: >-
         While no arm is sorted, the marked controls are in one intervention and their studies' other arms in another. Those of an analysis
-        that was planned earlier are reused. Afterwards it is the stored sorting, without suggestions.
+        that was planned earlier are reused. Afterwards it is the stored sorting, with the new doses of its two sides.
       proposals: Up to 20 that are not stored yet, the most reported first.
   analysis_proposals:
     description: What the final answers offer for analysis.
     members:
-      proposals: Those with the most studies.
-      sorting: The stored sorting, with a suggestion for each new name.
+      proposals: The protocol's analyses, and then the others. Each group has those with the most studies first.
+      sorting: The stored sorting, with a suggestion for each new name. It suits every one of `proposals`.
       arms: The arms' names.
       forms: The forms that have included studies and ask for results or judgements.
       outcomeSorting: The stored sorting of outcomes and times.
       outcomes: The outcomes' names, the most frequent first.
       times: The times' names, likewise.
-      protocol: Only with `withProtocol`, and if its sorting has exactly two interventions.
+      protocol: The rows of the protocol's analyses, which are the first of `proposals`. Only if the review has one comparison.

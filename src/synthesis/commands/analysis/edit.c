@@ -1,15 +1,18 @@
 /* Listing and editing stored analyses. Each edit writes the next version of the project's plan. */
 #include "commands/support.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/records/json_members.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/domain/analysis/review_methods.h"
 #include "evidenced/synthesis/domain/analysis/views.h"
+#include "evidenced/synthesis/domain/definition/defaults.h"
 #include "evidenced/synthesis/domain/identity/arms.h"
 #include "evidenced/synthesis/domain/imported/doubts.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
+#include "synthesis/commands/omitted.h"
 
 #include <assert.h>
 
@@ -26,13 +29,26 @@ struct edit {
     const struct evd_review_methods *methods;          /* likewise */
     bool changes_all;
     struct evd_texts confirmed; /* the ids of doubts */
-    bool resets_omitted;
     /* The reads. */
     const struct evd_analysis_head *head;
     const struct evd_analysis_plan *plan;
     const struct evd_analysis_definition *replaced; /* labelled */
-    const struct evd_form *form, *bias_form;
+    const struct evd_form *form;
+    bool is_bias_form_unknown;
 };
+
+static void complete_new(struct evd_call *call, struct edit *edit, struct evd_request_naming naming) {
+    const struct evd_analysis *whole =
+        evd_analysis_find(naming.plan, evd_analysis_main_of(naming.plan, edit->definition));
+    const struct evd_analysis_context context = {.methods = evd_review_methods_of(edit->plan),
+                                                 .main_analysis = whole == NULL ? NULL : whole->definition,
+                                                 .glossary = naming.glossary,
+                                                 .level = evd_call_level(call)};
+    const struct evd_texts given = evd_json_members_given(call->body, "definition", naming.arena);
+    *edit->definition = evd_definition_with_defaults(edit->definition, given, context, naming.arena);
+    if (edit->sorting != NULL)
+        edit->sorting = evd_arm_sorting_of_sides(edit->sorting, edit->plan->sorting, edit->definition, naming.arena);
+}
 
 /* Gives the request its ids. A daemon of 0.7.0 may drop them, and then its labels are read by their time. */
 static void identify(struct evd_call *call, struct edit *edit) {
@@ -51,24 +67,21 @@ static void identify(struct evd_call *call, struct edit *edit) {
     const struct evd_analysis *stored = evd_analysis_find(naming.plan, call->ids.analysis);
     edit->replaced = stored == NULL ? NULL : stored->definition;
     edit->definition = evd_definition_identify(edit->definition, edit->replaced, naming);
-    if (stored == NULL || (!edit->resets_omitted && evd_analysis_follows(stored, evd_review_methods_of(edit->plan))))
-        *edit->definition = evd_definition_in_plan(edit->definition, edit->plan);
-    if (stored == NULL) edit->definition->prediction = evd_inherited_prediction(edit->definition, naming.plan);
-    if (stored != NULL && !edit->resets_omitted)
-        edit->definition = evd_analysis_with_kept_event(
-            edit->replaced, edit->definition, evd_definitions_share_outcomes(edit->replaced, edit->definition, arena),
-            arena);
+    if (edit->base_version == 0) complete_new(call, edit, naming);
 }
 
 static void edit_read(struct evd_call *call, struct edit request) {
     struct edit *edit = EVD_CALL_STATE(call, edit);
+    const struct evd_form *bias_form = NULL;
     *edit = request;
     EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &edit->head);
     if (edit->definition != NULL) {
         EVD_WANT(call, FORM, edit->definition->form, &edit->form);
-        EVD_WANT(call, FORM, edit->definition->bias_form, &edit->bias_form);
+        EVD_WANT(call, FORM, edit->definition->bias_form, &bias_form);
     }
     evd_reader_fetch(call);
+    edit->is_bias_form_unknown =
+        edit->definition != NULL && !evd_uuid_is_nil(edit->definition->bias_form) && bias_form == NULL;
     edit->plan = evd_analysis_plan_at(call, edit->head, INT64_MAX);
     if (edit->plan != NULL && (edit->definition != NULL || edit->outcome_sorting != NULL)) identify(call, edit);
 }
@@ -132,12 +145,12 @@ static struct evd_outcome refuse_content(struct evd_call *call, const struct edi
     if (edit->definition != NULL) {
         if (edit->form == NULL || edit->form->published_seq == 0)
             evd_errors_note(errors, EVD_TEXT("/definition/formId"), EVD_ERROR_UNKNOWN_FORM);
-        if (!evd_uuid_is_nil(edit->definition->bias_form) && edit->bias_form == NULL)
+        if (edit->is_bias_form_unknown)
             evd_errors_note(errors, EVD_TEXT("/definition/biasFormId"), EVD_ERROR_UNKNOWN_FORM);
         evd_analysis_definition_check(edit->definition, next.sorting, errors);
         evd_analysis_main_check(edit->definition, edit->replaced, &next, errors);
-        if (edit->base_version > 0 && !edit->resets_omitted)
-            evd_analysis_update_check(edit->replaced, edit->definition, errors);
+        if (edit->base_version > 0)
+            evd_omitted_settings_check(call, "definition", &evd_type_analysis_definition, edit->replaced, errors);
     }
     if (edit->sorting != NULL && errors->total == 0) evd_arm_sorting_check(&next, errors);
     if (edit->outcome_sorting != NULL) evd_outcome_sorting_check(edit->outcome_sorting, errors);
@@ -206,8 +219,7 @@ static void update_analysis_read(struct evd_call *call) {
     const struct evd_update_analysis_request *request = call->request;
     edit_read(call, (struct edit){.base_version = request->base_version,
                                   .definition = request->definition,
-                                  .sorting = request->sorting,
-                                  .resets_omitted = request->resets_omitted});
+                                  .sorting = request->sorting});
 }
 
 static void delete_analysis_read(struct evd_call *call) {

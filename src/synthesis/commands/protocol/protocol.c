@@ -4,12 +4,12 @@
 #include "commands/support.h"
 #include "evidenced/base/array.h"
 #include "evidenced/domain/protocol/protocol.h"
-#include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/protocol_write.h"
+#include "synthesis/commands/omitted.h"
 
 enum { MOST_CORRECTIONS = 100 };
 
@@ -19,6 +19,7 @@ struct edit {
     struct evd_protocol_entry entry; /* without its key and author */
     struct evd_outcome refusal;      /* of the subject */
     const struct evd_protocol_head *head;
+    const struct evd_protocol_statements *replaced; /* NULL unless the edit replaces statements */
 };
 
 static struct edit *edit_begin(struct evd_call *call, const char *base, int64_t base_version) {
@@ -42,6 +43,18 @@ static struct evd_outcome refuse_size(struct evd_call *call, const struct edit *
     return evd_ok();
 }
 
+static bool states_scope(const struct evd_protocol_statements *statements) {
+    return statements->kind.value != 0 || statements->subjects.value != 0;
+}
+
+static void check_replaced(const struct evd_call *call, const struct edit *edit, struct evd_errors *errors) {
+    evd_omitted_settings_check(call, "statements", &evd_type_protocol_statements, edit->replaced, errors);
+    /* An entry without both is read with those of the entry before it. */
+    if (errors->total == 0 && states_scope(edit->replaced) && !states_scope(edit->entry.statements))
+        evd_errors_add(errors, EVD_TEXT("/statements/kind"), evd_error_code_name(EVD_ERROR_OMITTED_SETTING),
+                       EVD_TEXT("The kind of question and the subjects can be changed, but not both be cleared."));
+}
+
 static struct evd_outcome edit_refuse(struct evd_call *call) {
     const struct edit *edit = call->state;
     const struct evd_protocol_subject *stored = evd_protocol_subject_find(edit->head, edit->entry.subject);
@@ -59,6 +72,7 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     const struct evd_outcome size = refuse_size(call, edit);
     if (size.code != EVD_OK) return size;
     evd_errors_init(errors, evd_call_arena(call));
+    if (edit->replaced != NULL) check_replaced(call, edit, errors);
     evd_protocol_entry_check(&edit->entry, errors);
     return evd_errors_outcome(errors);
 }
@@ -86,42 +100,18 @@ static void *trimmed_copy(struct evd_call *call, const struct evd_type *type, co
 
 /* The statements. */
 
-static bool states_scope(const struct evd_protocol_statements *statements) {
-    return statements->kind.value != 0 || statements->subjects.value != 0;
-}
-
-/* An import can store a scope as version 1, where a program for release 0.6.0 expects version 0. Nothing is lost. */
-static bool adds_to_scope(struct evd_call *call, const struct edit *edit, const struct evd_protocol_statements *first) {
-    const struct evd_protocol_subject *stored = evd_protocol_subject_find(edit->head, call->ids.project);
-    const struct evd_protocol_statements scope = {.kind = first->kind, .subjects = first->subjects};
-    return stored != NULL && stored->seq == 1 && states_scope(first) && !states_scope(edit->entry.statements) &&
-           evd_bson_equal(&evd_type_protocol_statements, first, &scope, evd_call_arena(call));
-}
-
 static void set_protocol_read(struct evd_call *call) {
     const struct evd_set_protocol_request *request = call->request;
     struct edit *edit = edit_begin(call, "protocol", request->base_version);
-    struct evd_protocol_statements *statements = trimmed_copy(call, &evd_type_protocol_statements, request->statements);
-    const struct evd_protocol_entry *base;
-    const int64_t base_seq = request->base_version > 0 ? request->base_version : 1;
-    EVD_WANT(call, PROTOCOL_ENTRY, evd_protocol_entry_id(call->ids.project, call->ids.project, base_seq), &base);
+    const struct evd_protocol_entry *base = NULL;
+    if (request->base_version > 0)
+        EVD_WANT(call, PROTOCOL_ENTRY,
+                 evd_protocol_entry_id(call->ids.project, call->ids.project, request->base_version), &base);
     evd_reader_fetch(call);
     edit->entry.subject = call->ids.project;
-    edit->entry.statements = statements;
-    if (base == NULL || base->statements == NULL) return;
-    if (request->base_version == 0 && adds_to_scope(call, edit, base->statements)) {
-        edit->base_version = 1;
-        edit->entry.seq = 2;
-    }
-    /* Clients of release 0.6.0 do not know these two. */
-    base = evd_protocol_entry_read_scope(call, base);
-    if (statements->kind.value == 0) statements->kind = base->statements->kind;
-    if (statements->subjects.value == 0) statements->subjects = base->statements->subjects;
-    /* Those of 0.7.0 do not know these, nor those of 0.8.0 the last. A blank text clears its member. */
-    if (request->statements->proportion_name.bytes == NULL)
-        statements->proportion_name = base->statements->proportion_name;
-    if (request->statements->subjects_name.bytes == NULL) statements->subjects_name = base->statements->subjects_name;
-    if (request->statements->ai_use.bytes == NULL) statements->ai_use = base->statements->ai_use;
+    edit->entry.statements = trimmed_copy(call, &evd_type_protocol_statements, request->statements);
+    if (base != NULL && base->statements != NULL)
+        edit->replaced = evd_protocol_entry_read_scope(call, base)->statements;
 }
 
 /* A search. */

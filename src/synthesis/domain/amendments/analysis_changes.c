@@ -62,6 +62,7 @@ static struct evd_analysis_definition normalised(struct evd_analysis_definition 
     if (each.conventions.value != EVD_CONVENTIONS_REVMAN5) each.conventions = (struct evd_name){0};
     if (each.shared_control.value != EVD_SHARED_CONTROL_COMBINED) each.shared_control = (struct evd_name){0};
     if (each.prediction.value != EVD_PREDICTION_T) each.prediction = (struct evd_name){0};
+    if (each.critical_risk.value != EVD_CRITICAL_INCLUDED) each.critical_risk = (struct evd_name){0};
     if (each.trim_fill_estimator.value != EVD_ESTIMATOR_R0) each.trim_fill_estimator = (struct evd_name){0};
     if (each.subgroup_question.size_bytes == 0) each.subgroup_question = (struct evd_text){0};
     if (each.conversions == NULL) each.conversions = &none;
@@ -93,7 +94,7 @@ static void copy_aspect(struct evd_analysis_definition *to, const struct evd_ana
         break;
     case MODERATORS: COPY(moderators); break;
     case CONVERSIONS: COPY(conversions); break;
-    case STUDIES: COPY(without_high_risk), COPY(exclusions), COPY(restrictions); break;
+    case STUDIES: COPY(without_high_risk), COPY(critical_risk), COPY(exclusions), COPY(restrictions); break;
     case ASPECT_COUNT: break;
     }
 #undef COPY

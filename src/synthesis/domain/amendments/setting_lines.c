@@ -160,6 +160,8 @@ struct evd_texts evd_setting_lines(const struct evd_analysis_definition *definit
     add_measure(&out, definition);
     add_model(&out, definition);
     add_line(&out, "Studies at high risk of bias: ", definition->without_high_risk ? "left out" : "included");
+    if (definition->critical_risk.value == EVD_CRITICAL_INCLUDED)
+        add_line(&out, "Results at critical risk of bias: ", "included");
     for (size_t i = 0; i < definition->restrictions.count; i++)
         add_restriction(&out, definition, &definition->restrictions.items[i], names);
     for (size_t i = 0; i < definition->exclusions.count; i++)

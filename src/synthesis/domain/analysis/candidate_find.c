@@ -4,6 +4,7 @@
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/analysis/namesakes.h"
+#include "synthesis/domain/analysis/risk.h"
 #include "synthesis/domain/selection/doses.h"
 #include "synthesis/domain/selection/placement.h"
 
@@ -427,7 +428,10 @@ static struct evd_candidates find_all(const struct evd_analysis_rules *rules, co
         evd_candidate_describe(candidate, rules->arena);
         candidate->is_beside_lower_scale = has_lower_scale;
         candidate->is_bare_twin = !rules->is_correlated && !uses_descriptions(rules) && was_repeat(candidate, kept);
+        const bool is_left_out = rules->definition->critical_risk.value == EVD_CRITICAL_LEFT_OUT &&
+                                 !isinf(candidate->rank) && evd_candidate_is_critical(rules, candidate);
         evd_candidate_derive(candidate, rules);
+        if (is_left_out) candidate->obstacle = (struct evd_obstacle){.reason = EVD_UNPOOLED_CRITICAL_RISK};
         if (candidate->obstacle.reason == EVD_POOLED) find_missing_arms(&search, candidate);
     }
     evd_candidates_label_estimates(kept, rules->arena);

@@ -389,6 +389,7 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
             note_selected(each, candidates, rules, study);
         else if (each->obstacle.reason != EVD_UNPOOLED_NEEDS_CHOICE &&
                  each->obstacle.reason != EVD_UNPOOLED_SUPERSEDED &&
+                 each->obstacle.reason != EVD_UNPOOLED_CRITICAL_RISK &&
                  !is_covered(each, candidates, options.count > 0 && each->obstacle.reason == EVD_POOLED))
             note_unused(each, study, rules->arena);
     }

@@ -138,6 +138,8 @@ static void add_study(struct evd_data_digests *digests, const struct evd_form_da
         add_arm(shared, form, study, study->arms[i]);
     for (size_t i = 0; i < study->bias_count; i++)
         add_appraisal(shared, form, study->bias_rows[i]);
+    for (size_t i = 0; i < study->critical_count; i++)
+        add_appraisal(shared, form, study->critical_rows[i]);
     for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
         /* An analysis also says which other outcomes a study reports. */
         evd_sha256_add(shared, &each->outcome.key, sizeof each->outcome.key);
@@ -154,7 +156,7 @@ static void add_study(struct evd_data_digests *digests, const struct evd_form_da
     rest.next = NULL;
     rest.arms = NULL;
     rest.results = NULL;
-    rest.bias_rows = NULL;
+    rest.bias_rows = rest.critical_rows = NULL;
     rest.traits = NULL;
     rest.disputed = NULL;
     rest.typed_outcomes = NULL;

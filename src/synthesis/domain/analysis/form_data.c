@@ -4,6 +4,7 @@
 #include "evidenced/base/uuid_map_digest.h"
 #include "evidenced/domain/studies/chart.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/sorted_names.h"
 #include "evidenced/synthesis/domain/analysis/study_summary.h"
 #include "evidenced/synthesis/domain/identity/printed.h"
@@ -374,14 +375,17 @@ static void copy_bias(const struct copying *copying, const struct evd_result_stu
     for (size_t i = 0; i < from->bias_count; i++) {
         const struct evd_bias_row *row = &from->bias_rows[i];
         const struct evd_bias_tool *tool = &form->bias.tools[row->tool];
-        if (!row->is_complete) continue;
-        struct evd_appraised_result *kept = &study->bias_rows[study->bias_count++];
-        *kept = evd_appraised_result_of(tool, row, copying->data->keeps_sources, copying->arena);
+        const bool is_critical = evd_bias_row_is_critical(tool, row);
+        if (!row->is_complete && !is_critical) continue;
+        struct evd_appraised_result *kept = &study->bias_rows[study->bias_count];
+        study->bias_count += row->is_complete;
+        *kept = evd_appraised_result_of(tool, row, copying->data->keeps_sources && row->is_complete, copying->arena);
         kept->name =
             copy_name(copying, evd_bias_row_title(row)).name; /* every judgement of a repeated result applies */
         kept->subjects = evd_judged_subjects_of(kept->name, copying->arena, copying->scratch);
         evd_appraised_result_locate(kept, copying->elements, row->element, copying->found, copying->found_count,
                                     copying->arena);
+        if (is_critical) *EVD_ARRAY_APPEND(copying->arena, study->critical_rows, study->critical_count) = *kept;
     }
 }
 

@@ -104,6 +104,7 @@ bool evd_analysis_has_ranges(const struct evd_analysis_definition *definition) {
 }
 
 int evd_analysis_level(const struct evd_analysis_definition *definition) {
+    if (definition->critical_risk.value != 0) return EVD_LEVEL_SAFE_DEFAULTS;
     if (!evd_uuid_is_nil(definition->main_analysis) || definition->row_correlation.size_bytes > 0 ||
         definition->prediction.value != 0 || definition->asymmetry_test.value != 0 || definition->freeman_tukey ||
         definition->neither_better || evd_analysis_has_ranges(definition) ||
@@ -118,6 +119,8 @@ int evd_analysis_level(const struct evd_analysis_definition *definition) {
 }
 
 void evd_analysis_definition_keep_usable(struct evd_analysis_definition *definition, int level) {
+    if (level >= EVD_LEVEL_SAFE_DEFAULTS) return;
+    definition->critical_risk = evd_name_of(0);
     if (level >= EVD_LEVEL_METHODS) return;
     definition->main_analysis = evd_uuid_nil();
     definition->neither_better = false;
@@ -204,19 +207,35 @@ const struct evd_arm_assignment *evd_arm_assignment_find(const struct evd_uuid_m
     return exception != NULL ? exception : evd_uuid_map_get(index, arm.key);
 }
 
-struct evd_analysis_definition *evd_analysis_with_kept_event(const struct evd_analysis_definition *stored,
-                                                             const struct evd_analysis_definition *next,
-                                                             bool keeps_outcomes, struct evd_arena *arena) {
-    struct evd_analysis_definition *copy = evd_arena_copy(arena, next, sizeof *next);
-    if (keeps_outcomes && stored->better.value == next->better.value && next->event == NULL)
-        copy->event = stored->event;
-    if (next->role.value == 0) copy->role = stored->role;
-    /* Dropping R0 is refused instead. */
-    if (next->trim_fill_estimator.value == 0 && stored->trim_fill_estimator.value != EVD_ESTIMATOR_R0)
-        copy->trim_fill_estimator = stored->trim_fill_estimator;
-    if (evd_uuid_is_nil(next->main_analysis)) copy->main_analysis = stored->main_analysis;
-    if (next->prediction.value == 0) copy->prediction = stored->prediction;
-    if (next->asymmetry_test.value == 0 && next->measure.value == stored->measure.value)
-        copy->asymmetry_test = stored->asymmetry_test;
-    return copy;
+static bool is_side(const struct evd_analysis_definition *definition, struct evd_text intervention) {
+    return evd_text_equal(intervention, definition->intervention) ||
+           evd_text_equal(intervention, definition->comparator);
+}
+
+struct evd_arm_sorting *evd_arm_sorting_of_sides(const struct evd_arm_sorting *sent,
+                                                 const struct evd_arm_sorting *stored,
+                                                 const struct evd_analysis_definition *definition,
+                                                 struct evd_arena *arena) {
+    const struct evd_uuid_map known = evd_arm_sorting_index(stored, arena);
+    struct evd_uuid_map used = evd_uuid_map_of(arena, sent->interventions.count + 1);
+    struct evd_arm_sorting *kept = EVD_NEW(arena, struct evd_arm_sorting);
+    kept->version = sent->version;
+    kept->arms.items = EVD_NEW_ARRAY(arena, struct evd_arm_assignment, sent->arms.count);
+    kept->interventions.items = EVD_NEW_ARRAY(arena, struct evd_intervention, sent->interventions.count);
+    for (const struct evd_arm_assignment *each = sent->arms.items; each < sent->arms.items + sent->arms.count; each++) {
+        const bool is_suggestion =
+            each->intervention.size_bytes > 0 && !is_side(definition, each->intervention) &&
+            evd_uuid_map_get(&known, evd_arm_assignment_key(each, arena)) == NULL &&
+            (evd_uuid_is_nil(each->study) || evd_intervention_find(stored, each->intervention) == NULL);
+        if (is_suggestion) continue;
+        kept->arms.items[kept->arms.count++] = *each;
+        evd_uuid_map_add(&used, evd_uuid_derive("intervention", &each->intervention, 1));
+    }
+    for (size_t i = 0; i < sent->interventions.count; i++) {
+        const struct evd_intervention *each = &sent->interventions.items[i];
+        if (is_side(definition, each->id) || evd_intervention_find(stored, each->id) != NULL ||
+            evd_uuid_map_get(&used, evd_uuid_derive("intervention", &each->id, 1)) != NULL)
+            kept->interventions.items[kept->interventions.count++] = *each;
+    }
+    return kept;
 }

@@ -6,7 +6,6 @@
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/conversion/choices.h"
-#include "synthesis/domain/analysis/direction.h"
 
 static void note(struct evd_errors *errors, struct evd_text pointer, const char *message) {
     evd_errors_add(errors, pointer, evd_error_code_name(EVD_ERROR_INVALID_ANALYSIS), evd_text_from(message));
@@ -317,39 +316,6 @@ void evd_analysis_definition_check(const struct evd_analysis_definition *definit
     evd_conversions_check(definition->conversions, errors);
 }
 
-/* The members that it sets, of those that were added after release 0.5.0. */
-static struct evd_text newer_settings(const struct evd_analysis_definition *definition, struct evd_arena *arena) {
-    const struct {
-        const char *member;
-        bool is_set;
-    } settings[] = {{"window", definition->window != NULL},
-                    {"changes", definition->changes.count > 0},
-                    {"peto", definition->peto},
-                    {"ratioOfMeans", definition->ratio_of_means},
-                    {"mantelHaenszelRandom", definition->mantel_haenszel_random},
-                    {"threeLevel", definition->three_level},
-                    {"conventions", definition->conventions.value != 0},
-                    {"moderators", definition->moderators.count > 0},
-                    {"subgroupsWithin", definition->subgroups_within.value != 0},
-                    {"subgroups", definition->subgroups.count > 0},
-                    {"totals", definition->totals.value != 0},
-                    {"sharedControl", definition->shared_control.value != 0},
-                    {"order", definition->order.value != 0},
-                    {"axisFrom", definition->axis_from.size_bytes > 0},
-                    {"axisTo", definition->axis_to.size_bytes > 0}};
-    struct evd_text members = {0};
-    for (size_t i = 0; i < EVD_COUNT_OF(settings); i++)
-        if (settings[i].is_set) members = evd_names_join(members, ", ", evd_text_from(settings[i].member), arena);
-    return members;
-}
-
-/* The stored event overrules `better`. Without the event, the same `better` would favour the other side. */
-static bool turns_by_omission(const struct evd_analysis_definition *stored,
-                              const struct evd_analysis_definition *next) {
-    return stored->event != NULL && next->event == NULL && next->better.value == stored->better.value &&
-           next->better.value == evd_direction_reversed(evd_direction_of_event(stored->event->is.value));
-}
-
 void evd_analysis_main_check(const struct evd_analysis_definition *next, const struct evd_analysis_definition *stored,
                              const struct evd_analysis_plan *plan, struct evd_errors *errors) {
     if (evd_uuid_is_nil(next->main_analysis) ||
@@ -359,37 +325,4 @@ void evd_analysis_main_check(const struct evd_analysis_definition *next, const s
     if (named == NULL || !evd_analysis_stands_alone(named->definition))
         note(errors, EVD_TEXT("/definition/mainAnalysisId"),
              "Name an analysis of this review whose role is main or other.");
-}
-
-void evd_analysis_update_check(const struct evd_analysis_definition *stored, const struct evd_analysis_definition *next,
-                               struct evd_errors *errors) {
-    const struct evd_input_rule rules[] = {
-        {turns_by_omission(stored, next), "event",
-         "This would drop the stored event, and with it reverse which side is better. Send the event too, or "
-         "confirm with resetsOmitted."},
-        {stored->conversions != NULL && next->conversions == NULL, "conversions",
-         "This would drop the stored conversions. Send them too, or confirm with resetsOmitted."},
-        {evd_analysis_model(stored) == EVD_META_GLMM && evd_analysis_model(next) == EVD_META_REML, "glmm",
-         "This would drop the stored glmm. Send that too, or confirm with resetsOmitted."},
-        {stored->restrictions.count > 0 && next->restrictions.count == 0, "restrictions",
-         "This would drop the stored restrictions. Send them too, or confirm with resetsOmitted."},
-        {stored->trim_fill_estimator.value == EVD_ESTIMATOR_R0 && next->trim_fill_estimator.value == 0,
-         "trimFillEstimator",
-         "This would drop the stored trimFillEstimator. Send that too, or confirm with resetsOmitted."},
-        {stored->row_correlation.size_bytes > 0 && next->row_correlation.size_bytes == 0, "rowCorrelation",
-         "This would drop the stored rowCorrelation. Send that too, or confirm with resetsOmitted."},
-        {stored->freeman_tukey && !next->freeman_tukey, "freemanTukey",
-         "This would drop the stored freemanTukey. Send that too, or confirm with resetsOmitted."},
-        {stored->neither_better && !next->neither_better && next->better.value == 0 && next->event == NULL,
-         "neitherBetter", "This would drop the stored neitherBetter. Send that too, or confirm with resetsOmitted."},
-        {evd_analysis_has_ranges(stored) && !evd_analysis_has_ranges(next), "subgroups",
-         "This would drop the stored ranges. Send them too, or confirm with resetsOmitted."},
-    };
-    check_rules(rules, EVD_COUNT_OF(rules), errors);
-    const struct evd_text dropped = newer_settings(stored, errors->arena);
-    if (dropped.size_bytes == 0 || newer_settings(next, errors->arena).size_bytes > 0) return;
-    const struct evd_text message = evd_text_print(
-        errors->arena, "This would drop the stored " EVD_TEXT_FMT ". Send that too, or confirm with resetsOmitted.",
-        EVD_TEXT_ARG(dropped));
-    note(errors, EVD_TEXT("/definition"), message.bytes);
 }

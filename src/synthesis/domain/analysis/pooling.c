@@ -107,6 +107,29 @@ static void list_unused(struct run *run, evd_uuid study, struct evd_candidates s
     }
 }
 
+/* The labels of the results that are left out for their critical risk. Selecting among `found` reorders it. */
+static struct evd_obstacle critical_among(struct evd_candidates found, struct evd_arena *arena) {
+    struct evd_obstacle critical = {0};
+    for (size_t i = 0; i < found.count; i++)
+        if (found.items[i]->obstacle.reason == EVD_UNPOOLED_CRITICAL_RISK)
+            evd_obstacle_add_name(&critical, evd_term_of(found.items[i]->shown_as, arena), arena);
+    return critical;
+}
+
+static void note_critical(const struct run *run, struct evd_obstacle left_out, const struct evd_study_parts *parts,
+                          struct evd_analysis_study *view) {
+    view->has_critical_risk = left_out.name_count > 0;
+    if (view->has_critical_risk && parts->count > 0)
+        evd_analysis_study_note(view,
+                                evd_text_print(run->rules.arena,
+                                               "Left out for a critical risk of bias: " EVD_TEXT_FMT ".",
+                                               EVD_TEXT_ARG(left_out.detail)),
+                                run->rules.arena);
+    for (size_t at = 0; at < parts->count; at++)
+        for (size_t i = 0; i < parts->items[at].selected.count; i++)
+            view->has_critical_risk |= evd_candidate_is_critical(&run->rules, parts->items[at].selected.items[i]);
+}
+
 static struct evd_analysis_study add_study(struct run *run, const struct evd_study_data *study, struct evd_risk risk) {
     struct evd_pooling *pooling = run->pooling;
     struct evd_analysis_study view = {.id = study->id, .label = study->label};
@@ -119,7 +142,9 @@ static struct evd_analysis_study add_study(struct run *run, const struct evd_stu
         if (run->rules.definition->only_listed_subgroups && subgroup.listed == EVD_NOT_LISTED)
             found.obstacle.reason = EVD_UNPOOLED_OTHER_SUBGROUP;
     }
+    const struct evd_obstacle critical = critical_among(found, run->rules.arena);
     const struct evd_study_parts parts = evd_study_parts_of(&run->rules, study, found, &view);
+    note_critical(run, critical, &parts, &view);
     if (found.unanswered.name_count > 0)
         evd_analysis_study_warn(&view, "unansweredArms",
                                 evd_made_id("arms", study->id, found.unanswered.subjects, found.unanswered.name_count),

@@ -2,9 +2,11 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/records/level.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "evidenced/synthesis/domain/analysis/review_methods.h"
+#include "evidenced/synthesis/domain/definition/defaults.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/analysis/sortable_names.h"
@@ -331,14 +333,12 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
         .ratio_of_means = measure->is_standardised && 2 * group->ratios_of_means > group->giving[measure->stored],
         .unit = group->units.items[0]->term.name,
         .better = evd_name_of(usual_direction(group, group->units.items[0]->term)),
-        .glmm = measure->source == EVD_RESULT_PROPORTION,
         .bias_form = bias_form_for(group->form, data)};
     if (measure->change_scores == EVD_CHANGES_APART &&
         group->scores[EVD_SCORE_CHANGE] > group->scores[EVD_SCORE_FINAL] + group->scores[EVD_NONE_OF_score_type])
         definition.score = evd_name_of(EVD_SCORE_CHANGE);
-    definition = evd_definition_with_methods(&definition, survey->methods);
-    definition.prediction = evd_name_of(EVD_PREDICTION_T);
-    definition.asymmetry_test = evd_proposed_asymmetry_test(&definition, survey->methods);
+    const struct evd_analysis_context context = {.methods = survey->methods, .level = EVD_RECORDS_LEVEL};
+    definition = evd_definition_with_defaults(&definition, (struct evd_texts){0}, context, arena);
     return (struct evd_analysis_proposal){.definition = evd_arena_copy(arena, &definition, sizeof definition),
                                           .study_count = (int64_t)comparison->study_count,
                                           .times = {time, group->times.count},
@@ -382,19 +382,30 @@ static struct survey survey_of(const struct evd_analysis_plan *plan, const struc
     return survey;
 }
 
-struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_plan *plan,
-                                                   const struct evd_review_data *data, struct evd_arena *arena) {
+/* With the names and the suggested sorting, but without forms and proposals. */
+static struct evd_analysis_proposals names_of(const struct evd_analysis_plan *plan, const struct evd_review_data *data,
+                                              struct evd_arena *arena) {
     struct evd_analysis_proposals view = {.proposals.items =
                                               EVD_NEW_ARRAY(arena, struct evd_analysis_proposal, EVD_LIMIT_ANALYSES)};
     view.outcome_sorting = evd_arena_copy(arena, evd_outcome_sorting_of(plan), sizeof *view.outcome_sorting);
     evd_arms_suggest(plan, data, &view, arena);
     evd_sortable_names_show(plan, data, &view, arena);
-    const struct survey survey = survey_of(plan, data, &view, arena);
-    for (size_t i = 0; i < survey.comparisons.count && i < EVD_LIMIT_ANALYSES; i++) {
-        struct evd_name_count *each = survey.comparisons.items[i];
-        if (each->study_count == 0) break;
-        view.proposals.items[view.proposals.count++] = proposal_of(each, data, &survey);
+    return view;
+}
+
+static void add_proposals(const struct survey *survey, const struct evd_review_data *data,
+                          struct evd_analysis_proposals *view) {
+    for (size_t i = 0; i < survey->comparisons.count && view->proposals.count < EVD_LIMIT_ANALYSES; i++) {
+        struct evd_name_count *each = survey->comparisons.items[i];
+        if (each->study_count > 0) view->proposals.items[view->proposals.count++] = proposal_of(each, data, survey);
     }
+}
+
+struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_plan *plan,
+                                                   const struct evd_review_data *data, struct evd_arena *arena) {
+    struct evd_analysis_proposals view = names_of(plan, data, arena);
+    const struct survey survey = survey_of(plan, data, &view, arena);
+    add_proposals(&survey, data, &view);
     return view;
 }
 
@@ -449,42 +460,71 @@ static struct evd_protocol_proposal preview_of(struct evd_analysis_definition *d
                                         .time = evd_text_copy(arena, result->rows.items[i].time)};
     for (size_t i = 0; i < result->studies.count; i++) {
         const struct evd_analysis_study *each = &result->studies.items[i];
-        if (each->is_finding && each->reason.size_bytes > 0)
-            view.waiting.items[view.waiting.count++] = (struct evd_proposed_study){
-                .label = evd_text_copy(arena, each->label), .explanation = evd_text_copy(arena, each->explanation)};
+        const bool waits = each->is_finding && each->reason.size_bytes > 0;
+        if (!waits && !each->has_critical_risk) continue;
+        const struct evd_proposed_study study = {.label = evd_text_copy(arena, each->label),
+                                                 .explanation = evd_text_copy(arena, each->explanation)};
+        if (waits)
+            view.waiting.items[view.waiting.count++] = study;
+        else if (definition->critical_risk.value == EVD_CRITICAL_LEFT_OUT)
+            EVD_LIST_PUT(arena, view.critical, NULL, &study);
     }
     evd_arena_rewind(scratch, mark);
     return view;
 }
 
-struct evd_protocol_proposals *evd_protocol_analyses_propose(const struct evd_analysis_plan *stored,
-                                                             const struct evd_review_data *data, int level,
-                                                             struct evd_arena *arena) {
-    struct evd_analysis_plan plan = *stored;
-    plan.sorting = evd_arms_suggest_sides(stored, data, arena);
-    if (plan.sorting == NULL) return NULL;
-    evd_plan_date_arms(&plan, stored, INT64_MAX, arena); /* as if it were stored after every correction of a name */
-    const struct evd_request_naming naming = {.glossary = data->glossary, .plan = &plan, .arena = arena};
-    const struct survey survey =
-        survey_of(&plan, data, &(struct evd_analysis_proposals){.sorting = plan.sorting}, arena);
-    struct evd_protocol_proposals *view = EVD_NEW(arena, struct evd_protocol_proposals);
-    struct evd_arena *scratch = EVD_NEW(arena, struct evd_arena);
+static bool is_of_protocol(const struct group *group, const struct evd_arm_sorting *sides,
+                           const struct evd_glossary *glossary) {
+    const struct evd_glossary_entry *listed = evd_glossary_find(glossary, group->outcome);
+    return listed != NULL && !listed->is_removed && evd_intervention_find(sides, group->intervention) != NULL &&
+           evd_intervention_find(sides, group->comparator) != NULL;
+}
+
+/* `plan` has the sorting that a click would store. The comparisons that are proposed here lose their studies. */
+static void add_protocol_proposals(const struct survey *survey, const struct evd_analysis_plan *plan,
+                                   const struct evd_review_data *data, int level, struct evd_analysis_proposals *view) {
+    struct evd_arena *arena = survey->arena, *scratch = EVD_NEW(arena, struct evd_arena);
+    const struct evd_request_naming naming = {.glossary = data->glossary, .plan = plan, .arena = arena};
     evd_arena_init_child(scratch, arena, EVD_LIMIT_CALL_ARENA_BYTES);
-    view->sorting = plan.sorting;
-    for (size_t i = 0; i < survey.comparisons.count && view->proposals.count < MOST_PROTOCOL_PROPOSALS; i++) {
-        struct evd_name_count *each = survey.comparisons.items[i];
+    view->protocol = EVD_NEW(arena, struct evd_protocol_proposals);
+    view->protocol->sorting = plan->sorting;
+    for (size_t i = 0; i < survey->comparisons.count && view->proposals.count < MOST_PROTOCOL_PROPOSALS; i++) {
+        struct evd_name_count *each = survey->comparisons.items[i];
         const struct group *group = each->extra;
-        const struct evd_glossary_entry *listed = evd_glossary_find(data->glossary, group->outcome);
-        if (each->study_count == 0 || group->comparator.size_bytes == 0 || listed == NULL || listed->is_question ||
-            listed->is_removed)
-            continue;
-        struct evd_analysis_definition *definition = proposal_of(each, data, &survey).definition;
-        definition->name = evd_text_cut(each->term.name, EVD_LIMIT_NAME_BYTES);
-        definition->times = only_unplaced_times(&group->times, arena);
-        definition->window = EVD_NEW(arena, struct evd_time_window);
-        evd_analysis_definition_keep_usable(definition, level);
-        const struct evd_protocol_proposal proposal = preview_of(definition, naming, data, scratch);
-        if (proposal.rows.count > 0) EVD_LIST_PUT(arena, view->proposals, NULL, &proposal);
+        if (each->study_count == 0 || !is_of_protocol(group, plan->sorting, data->glossary)) continue;
+        const struct evd_analysis_proposal proposal = proposal_of(each, data, survey);
+        proposal.definition->name = evd_text_cut(each->term.name, EVD_LIMIT_NAME_BYTES);
+        proposal.definition->times = only_unplaced_times(&group->times, arena);
+        proposal.definition->window = EVD_NEW(arena, struct evd_time_window);
+        evd_analysis_definition_keep_usable(proposal.definition, level);
+        const struct evd_protocol_proposal preview = preview_of(proposal.definition, naming, data, scratch);
+        if (preview.rows.count == 0) continue;
+        EVD_LIST_PUT(arena, view->protocol->proposals, NULL, &preview);
+        view->proposals.items[view->proposals.count++] = proposal;
+        each->study_count = 0;
     }
+}
+
+struct evd_analysis_proposals evd_analyses_propose_with_protocol(const struct evd_analysis_plan *stored,
+                                                                 const struct evd_review_data *data,
+                                                                 const struct evd_protocol_statements *statements,
+                                                                 int level, struct evd_arena *arena) {
+    struct evd_analysis_plan plan = *stored;
+    struct evd_arm_sorting *sides = plan.sorting = evd_arms_suggest_sides(stored, data, statements, arena);
+    if (sides == NULL) return evd_analyses_propose(stored, data, arena);
+    struct evd_analysis_proposals view = names_of(stored, data, arena), beside_sides = {0};
+    evd_plan_date_arms(&plan, stored, INT64_MAX, arena); /* as if it were stored after every correction of a name */
+    evd_arms_suggest(&plan, data, &beside_sides, arena);
+    plan.sorting = view.sorting = beside_sides.sorting;
+    evd_plan_date_arms(&plan, stored, INT64_MAX, arena);
+    const struct survey survey = survey_of(&plan, data, &view, arena);
+    const struct evd_analysis_definition compared = {.intervention = sides->interventions.items[0].id,
+                                                     .comparator = sides->interventions.items[1].id};
+    plan.sorting = evd_arm_sorting_of_sides(view.sorting, sides, &compared, arena);
+    add_protocol_proposals(&survey, &plan, data, level, &view);
+    /* Neither a listed outcome nor a planned analysis says that the arms form two sides. */
+    if (view.proposals.count == 0 && stored->sorting->interventions.count == 0)
+        return evd_analyses_propose(stored, data, arena);
+    add_proposals(&survey, data, &view);
     return view;
 }

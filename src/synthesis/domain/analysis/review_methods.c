@@ -55,19 +55,6 @@ bool evd_analysis_keeps_own_model(const struct evd_analysis *stored, const struc
     return stored->has_own_model && have_same_model(stored->definition, next);
 }
 
-struct evd_analysis_definition evd_definition_in_plan(const struct evd_analysis_definition *definition,
-                                                      const struct evd_analysis_plan *plan) {
-    const bool has_own = definition->model.value != 0 || definition->hartung_knapp || definition->peto ||
-                         definition->mantel_haenszel_random || definition->three_level || definition->glmm;
-    return has_own || plan->methods == NULL ? *definition : evd_definition_with_methods(definition, plan->methods);
-}
-
-struct evd_name evd_inherited_prediction(const struct evd_analysis_definition *definition,
-                                         const struct evd_analysis_plan *plan) {
-    const struct evd_analysis *whole = evd_analysis_find(plan, evd_analysis_main_of(plan, definition));
-    return definition->prediction.value != 0 || whole == NULL ? definition->prediction : whole->definition->prediction;
-}
-
 static bool is_ratio_of_counts(const struct evd_analysis_definition *definition) {
     const struct evd_meta_measure_info *measure = evd_analysis_measure(definition);
     return measure->is_ratio && evd_meta_measure_allows_peters(measure);

@@ -76,6 +76,18 @@ struct evd_risk evd_risk_of(const struct evd_analysis_rules *rules, const struct
     return worst;
 }
 
+bool evd_candidate_is_critical(const struct evd_analysis_rules *rules, struct evd_candidate *candidate) {
+    const struct evd_candidates alone = {.items = &candidate, .count = 1};
+    for (const struct evd_form_data *form = rules->all_forms; form != NULL; form = form->next) {
+        /* The list may also have the whole of a form, behind the part of it that is analysed. */
+        if (form->tool_count == 0 || (form != rules->form && evd_uuid_equal(form->id, rules->form->id))) continue;
+        const struct evd_study_data *judged = evd_uuid_map_get(&form->by_study, candidate->study);
+        for (size_t i = 0; judged != NULL && i < judged->critical_count; i++)
+            if (applies(rules, form, judged, &judged->critical_rows[i], alone)) return true;
+    }
+    return false;
+}
+
 const struct evd_appraised_result *evd_lowest_total_of(const struct evd_analysis_rules *rules,
                                                        const struct evd_form_data *bias_form,
                                                        const struct evd_study_data *judged, size_t tool) {

@@ -18,6 +18,9 @@ struct evd_risk {
 struct evd_risk evd_risk_of(const struct evd_analysis_rules *rules, const struct evd_form_data *bias_form,
                             evd_uuid study, struct evd_candidates pooled);
 
+/** Did ROBINS-I judge the candidate's result critical, in any form? The analysis need not name that form. */
+bool evd_candidate_is_critical(const struct evd_analysis_rules *rules, struct evd_candidate *candidate);
+
 /** Of the tool's complete assessments that apply to any time of the analysis, that with the fewest points, or NULL. */
 const struct evd_appraised_result *evd_lowest_total_of(const struct evd_analysis_rules *rules,
                                                        const struct evd_form_data *bias_form,

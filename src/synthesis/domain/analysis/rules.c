@@ -431,6 +431,7 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
     const struct evd_form_data *bias_form = evd_review_data_form(data, definition->bias_form);
     struct evd_analysis_rules rules = {.definition = definition,
                                        .form = form,
+                                       .all_forms = data->forms,
                                        .glossary = data->glossary,
                                        .scope = data->scope,
                                        .names = evd_sorted_names_of(plan, definition->form, arena),

@@ -21,7 +21,8 @@ enum evd_split { EVD_SPLIT_NONE, EVD_SPLIT_RESULTS, EVD_SPLIT_ARMS };
 struct evd_analysis_rules {
     const struct evd_analysis_definition *definition;
     const struct evd_form_data *form;
-    const struct evd_glossary *glossary; /* may be NULL */
+    const struct evd_form_data *all_forms; /* a list; any of them may judge a result critical */
+    const struct evd_glossary *glossary;   /* may be NULL */
     struct evd_review_scope scope;
     struct evd_sorted_names names;
     struct evd_sorted_arms arms;

@@ -219,7 +219,35 @@ static void add_sides(struct evd_arm_sorting *sorting, const struct sided_arm *a
     add_intervention(sorting, clash ? EVD_TEXT("Control") : stems[true].name, arena);
 }
 
+static bool has_several_names(const struct evd_arm_sorting *sorting, struct evd_text intervention) {
+    const struct evd_arm_assignment *first = NULL;
+    for (size_t i = 0; i < sorting->arms.count; i++) {
+        const struct evd_arm_assignment *each = &sorting->arms.items[i];
+        if (!evd_text_equal(each->intervention, intervention)) continue;
+        if (first != NULL && !evd_text_equal_ignoring_case(first->arm, each->arm)) return true;
+        first = each;
+    }
+    return false;
+}
+
+static void name_sides(struct evd_arm_sorting *sorting, const struct evd_protocol_statements *statements,
+                       struct evd_arena *arena) {
+    enum { LONGEST_NAME_BYTES = 40 }; /* a longer statement is a description, which does not fit in a plot */
+    struct evd_intervention *sides = sorting->interventions.items;
+    struct evd_text names[2] = {statements->intervention, statements->comparator};
+    for (size_t i = 0; i < 2; i++) {
+        if (names[i].size_bytes > 0 && names[i].bytes[names[i].size_bytes - 1] == '.') names[i].size_bytes--;
+        if (evd_text_is_blank(names[i]) || names[i].size_bytes > LONGEST_NAME_BYTES ||
+            !has_several_names(sorting, sides[i].id))
+            names[i] = sides[i].name;
+    }
+    if (evd_terms_equal(evd_term_of(names[0], arena), evd_term_of(names[1], arena))) return;
+    sides[0].name = evd_text_copy(arena, names[0]);
+    sides[1].name = evd_text_copy(arena, names[1]);
+}
+
 struct evd_arm_sorting *evd_arms_suggest_sides(const struct evd_analysis_plan *plan, const struct evd_review_data *data,
+                                               const struct evd_protocol_statements *statements,
                                                struct evd_arena *arena) {
     struct evd_arm_sorting *sorting = evd_arena_copy(arena, plan->sorting, sizeof *sorting);
     size_t count = 0;
@@ -251,5 +279,6 @@ struct evd_arm_sorting *evd_arms_suggest_sides(const struct evd_analysis_plan *p
     sorting->arms.items = EVD_NEW_ARRAY(arena, struct evd_arm_assignment, count);
     for (const struct sided_arm *each = arms; each < arms + count; each++)
         add_name(&carrying, each->study, each->arm->name, ids[each->arm->is_control]);
+    if (!is_planned) name_sides(sorting, statements, arena);
     return sorting->arms.count <= EVD_LIMIT_ARM_NAMES ? sorting : NULL;
 }

@@ -13,8 +13,10 @@ void evd_arms_suggest(const struct evd_analysis_plan *plan, const struct evd_rev
 /**
  * The sorting with the review's one comparison. If nobody has sorted an arm, the marked controls form one intervention
  * and their studies' other arms another. Otherwise it is the stored one. NULL unless it has exactly two interventions.
+ * A new side of several names takes the protocol's statement as its name, if that is short.
  */
 struct evd_arm_sorting *evd_arms_suggest_sides(const struct evd_analysis_plan *plan, const struct evd_review_data *data,
+                                               const struct evd_protocol_statements *statements,
                                                struct evd_arena *arena);
 
 #endif

@@ -5,6 +5,7 @@
 #include "evidenced/synthesis/domain/analysis/time_words.h"
 #include "evidenced/synthesis/domain/checks/other_forms.h"
 #include "evidenced/synthesis/domain/imported/doubts.h"
+#include "synthesis/domain/checks/other_comparisons.h"
 
 static void note(struct evd_checks *checks, const struct evd_analysis *analysis, struct evd_text name,
                  struct evd_checklist_case observed) {
@@ -44,6 +45,14 @@ static void check_result(struct evd_checks *checks, size_t at, const struct evd_
                                              .subjects = study->subjects,
                                              .likeness = study->likeness,
                                              .detail = study->explanation});
+        if (study->has_critical_risk && result->analysis->definition->critical_risk.value == 0)
+            note(checks, result->analysis, name,
+                 (struct evd_checklist_case){
+                     .kind = EVD_CHECKLIST_ANALYSIS,
+                     .study = study->id,
+                     .cause = "criticalRisk",
+                     .detail = EVD_TEXT("Is pooled at critical risk of bias, which ROBINS-I advises against. Set the "
+                                        "analysis to leave such results out, or to include them on purpose.")});
     }
     evd_other_forms_check(checks, at, name, result);
 }
@@ -87,6 +96,7 @@ struct evd_review_size evd_check_analyses(struct evd_checks *checks, const struc
     struct evd_review_size size = {0};
     struct evd_uuid_map unclear;
     evd_uuid_map_init(&unclear, checks->arena, plan->analyses.count + 1);
+    struct evd_other_comparisons others = evd_other_comparisons_of(plan, data, checks->arena);
     check_doubts(checks, plan);
     for (size_t i = 0; i < plan->analyses.count; i++) {
         const struct evd_analysis *analysis = &plan->analyses.items[i];
@@ -95,6 +105,7 @@ struct evd_review_size evd_check_analyses(struct evd_checks *checks, const struc
             const struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, plan, data, checks->scratch);
             check_result(checks, i, pooling);
             check_names(checks, &pooling->view, &unclear);
+            evd_other_comparisons_add(&others, analysis, &pooling->view, checks->scratch);
             size.rows += pooling->view.rows.count;
             size.listings += pooling->view.studies.count;
             if (observer.see != NULL) observer.see(observer.self, i, pooling, checks->scratch);
@@ -105,6 +116,7 @@ struct evd_review_size evd_check_analyses(struct evd_checks *checks, const struc
         }
         evd_arena_rewind(checks->scratch, mark);
     }
+    evd_other_comparisons_check(&others, checks);
     return size;
 }
 

@@ -175,15 +175,6 @@ struct evd_analysis_definition *evd_definition_labelled(const struct evd_analysi
     return to;
 }
 
-bool evd_definitions_share_outcomes(const struct evd_analysis_definition *a, const struct evd_analysis_definition *b,
-                                    struct evd_arena *scratch) {
-    for (size_t i = 0; a->outcomes.count == b->outcomes.count && i < a->outcomes.count; i++)
-        if (!evd_terms_equal(evd_named_outcome(EVD_NAMED_IDS(a), a->form, a->outcomes.items[i], scratch),
-                             evd_named_outcome(EVD_NAMED_IDS(b), b->form, b->outcomes.items[i], scratch)))
-            return false;
-    return a->outcomes.count == b->outcomes.count;
-}
-
 struct evd_analysis_definition *evd_definition_without_ids(const struct evd_analysis_definition *definition,
                                                            struct evd_arena *arena) {
     struct evd_analysis_definition *copy = evd_arena_copy(arena, definition, sizeof *definition);

@@ -132,6 +132,7 @@ static struct evd_analysis_definition *definition_of(const struct evd_imported_p
     definition->unit = evd_term_of(definition->unit, arena).name;
     definition->form = project->form;
     definition->bias_form = judges_bias ? project->form : evd_uuid_nil();
+    definition->critical_risk = evd_name_of(EVD_CRITICAL_LEFT_OUT);
     definition->intervention = intervention_named(sorter, given->intervention);
     definition->comparator = intervention_named(sorter, given->comparator);
     definition->outcomes = only(evd_term_of(project->review->outcomes[given->outcome].name, arena).name, arena);
@@ -174,6 +175,22 @@ static struct evd_text place_of(const struct evd_imported_analysis *given, struc
                           given->number.size_bytes > 0 ? given->number : given->definition.name, arena);
 }
 
+static void list_critical(struct evd_imported_project *project, const struct evd_pooling *pooling,
+                          struct evd_arena *arena) {
+    struct evd_name_list studies = {0};
+    for (size_t i = 0; i < pooling->view.studies.count; i++)
+        if (pooling->view.studies.items[i].has_critical_risk)
+            evd_name_list_add(&studies, pooling->view.studies.items[i].label, arena);
+    if (studies.count == 0) return;
+    const struct evd_imported_omission omission = {
+        .where = pooling->view.analysis->definition->name,
+        .reason = evd_text_print(arena,
+                                 "Results at critical risk of bias are imported, but not pooled: %s. The analysis "
+                                 "can be set to include them.",
+                                 evd_name_list_text(&studies, arena))};
+    evd_imported_project_omit(project, omission, arena);
+}
+
 /* `given` has no subgroups and no published total for a proposed analysis. The result is in `scratch`. */
 static const struct evd_pooling *add_analysis(struct evd_imported_project *project,
                                               struct evd_analysis_definition *definition,
@@ -193,6 +210,7 @@ static const struct evd_pooling *add_analysis(struct evd_imported_project *proje
     const struct evd_pooling *pooling = evd_analysis_pool_unchecked(analysis, &project->plan, data, scratch);
     for (size_t i = 0; i < pooling->view.studies.count; i++)
         planned->study_count += pooling->view.studies.items[i].reason.size_bytes == 0;
+    list_critical(project, pooling, arena);
     planned->row_count = pooling->view.rows.count;
     add_total(planned,
               (struct evd_compared_total){.computed = total_of(&pooling->meta.overall), .published = given->published});

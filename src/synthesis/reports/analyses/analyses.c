@@ -90,6 +90,8 @@ static void remove_ids(const struct evd_analysis_proposals *view, struct evd_are
     memset(&view->outcome_sorting->ids, 0, sizeof view->outcome_sorting->ids);
     for (size_t i = 0; i < view->sorting->arms.count; i++)
         view->sorting->arms.items[i].key = evd_uuid_nil();
+    for (size_t i = 0; view->protocol != NULL && i < view->protocol->sorting->arms.count; i++)
+        view->protocol->sorting->arms.items[i].key = evd_uuid_nil();
     for (size_t i = 0; i < view->forms.count; i++)
         memset(&view->forms.items[i].ids, 0, sizeof view->forms.items[i].ids);
     for (size_t i = 0; i < view->arms.count; i++)
@@ -123,9 +125,11 @@ static void proposals_read(struct evd_call *call, const struct evd_export_stream
     const struct evd_report_analyses *analyses = read_analyses(call, EVD_REPORT_PROPOSALS, file);
     (void)stream;
     if (analyses == NULL) return;
-    struct evd_analysis_proposals view = evd_analyses_propose(analyses->plan, &analyses->data, arena);
-    if (evd_call_argument(call, &evd_parameter_with_protocol).number != 0)
-        view.protocol = evd_protocol_analyses_propose(analyses->plan, &analyses->data, evd_call_level(call), arena);
+    struct evd_analysis_proposals view =
+        evd_call_argument(call, &evd_parameter_with_protocol).is_false
+            ? evd_analyses_propose(analyses->plan, &analyses->data, arena)
+            : evd_analyses_propose_with_protocol(analyses->plan, &analyses->data, analyses->statements,
+                                                 evd_call_level(call), arena);
     for (size_t i = 0; i < view.proposals.count; i++)
         evd_analysis_definition_keep_usable(view.proposals.items[i].definition, evd_call_level(call));
     for (size_t i = 0; evd_call_level(call) < EVD_LEVEL_METHODS && i < view.forms.count; i++) {

@@ -10,9 +10,10 @@ struct evd_report_analyses {
     const struct evd_analysis_plan *plan; /* at the cut */
     const struct evd_analysis *items;     /* the one in the path, or else all */
     size_t count;
-    struct evd_review_data data;                     /* grows as the forms are visited */
-    struct evd_final_results finals;                 /* likewise, with EVD_REPORT_FINAL_RESULTS */
-    const struct evd_results_not_pooled *not_pooled; /* see evd_report_not_pooled */
+    const struct evd_protocol_statements *statements; /* at the cut */
+    struct evd_review_data data;                      /* grows as the forms are visited */
+    struct evd_final_results finals;                  /* likewise, with EVD_REPORT_FINAL_RESULTS */
+    const struct evd_results_not_pooled *not_pooled;  /* see evd_report_not_pooled */
     /* Of the analyses that have been accounted for. */
     size_t accounted_count;
     struct evd_uuid_map is_pooled;

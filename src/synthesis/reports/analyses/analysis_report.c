@@ -22,6 +22,8 @@ static void add_studies(struct evd_meta_report *report, const struct evd_analysi
         report->omits_by_choice |= evd_text_equal(study->reason, EVD_TEXT("excluded"));
         report->omits_other_subgroups |= evd_text_equal(study->reason, EVD_TEXT("otherSubgroup"));
         report->other_score_count += evd_text_equal(study->reason, EVD_TEXT("otherScore"));
+        if (study->has_critical_risk && view->analysis->definition->critical_risk.value != 0)
+            evd_name_list_add(&report->at_critical_risk, study->label, arena);
         if (study->reason.size_bytes > 0)
             omissions[report->omission_count++] = line;
         else if (study->explanation.size_bytes > 0)
@@ -87,6 +89,7 @@ static struct evd_meta_report forest_report(const struct evd_pooling *pooling, s
                                      .restricted_to = pooling->restricted_to,
                                      .opposed_controls = pooling->opposed_controls,
                                      .omits_high_risk = definition->without_high_risk,
+                                     .omits_critical_risk = definition->critical_risk.value == EVD_CRITICAL_LEFT_OUT,
                                      .bias_columns = pooling->bias_columns,
                                      .bias_column_count = pooling->bias_column_count,
                                      .details = details,

@@ -26,6 +26,7 @@ struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_re
     struct evd_protocol protocol;
     const struct evd_outcome read = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);
     if (read.code != EVD_OK) return read;
+    analyses->statements = protocol.statements;
     analyses->data.scope = (struct evd_review_scope){
         .kind = protocol.statements->kind.value,
         .subjects = protocol.statements->subjects.value,
@@ -48,6 +49,8 @@ struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_re
 bool evd_report_analyses_need(const struct evd_report *report, const struct evd_result_form *form) {
     if (proposes(report)) return form->effects.has_results || form->bias.count > 0;
     if (report->analyses != NULL && report->analyses->data.keeps_appraisals && form->bias.count > 0) return true;
+    if (report->analyses != NULL && report->analyses->count > 0 && evd_bias_form_has_critical_rule(&form->bias))
+        return true;
     for (size_t i = 0; report->analyses != NULL && i < report->analyses->count; i++) {
         const struct evd_analysis_definition *definition = report->analyses->items[i].definition;
         if (evd_uuid_equal(definition->form, form->id) || evd_uuid_equal(definition->bias_form, form->id)) return true;

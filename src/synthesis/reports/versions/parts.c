@@ -25,7 +25,8 @@ static struct evd_outcome visit_forms(struct evd_call *call, struct evd_report *
     for (size_t i = 0; outcome.code == EVD_OK && i < report->form_count; i++) {
         const evd_uuid form = report->forms[i].results.id;
         bool is_used = uses_form(analyses->plan, form), is_also_used = also != NULL && uses_form(also, form);
-        bool is_appraised = analyses->data.keeps_appraisals && report->forms[i].results.bias.count > 0;
+        const struct evd_bias_form *bias = &report->forms[i].results.bias;
+        bool is_appraised = analyses->data.keeps_appraisals ? bias->count > 0 : evd_bias_form_has_critical_rule(bias);
         if (!is_used && !is_also_used && !is_appraised && !evd_report_syntheses_need(report, form)) continue;
         const struct evd_analysis_plan *user = is_used || !is_also_used ? analyses->plan : also;
         analyses->items = user->analyses.items;

@@ -52,7 +52,7 @@ export async function storedOutcomes(api: ProjectApi, seen: FormOutcomes, outcom
   const isRestated = (each: ListedOutcome) => each.outcome.event?.is !== publishedAs(each)?.outcome.event?.is;
   const mayHaveResults =
     !outcomes.some((each) => publishedAs(each) && isRestated(each)) ||
-    (await api.get('/analysis-proposals', {})).forms.some(
+    (await api.get('/analysis-proposals', {}, { withProtocol: false })).forms.some(
       ({ id, outcomes }) => id === seen.form && outcomes.length > 0,
     );
   return outcomes.map((each) =>

@@ -8,7 +8,7 @@ type Definition = Schemas['AnalysisDefinition'];
 /** Tells a restricted analysis from its namesakes, in a list that lacks the results' titles. */
 export function useRestrictionText(analyses: { definition: Definition }[] = []) {
   const enabled = analyses.some(({ definition }) => definition.restrictions?.[0]);
-  const forms = useGet('/analysis-proposals', {}, undefined, { enabled }).value?.forms;
+  const forms = useGet('/analysis-proposals', {}, { withProtocol: false }, { enabled }).value?.forms;
   function keptOf(definition: Definition): string {
     const questions = moderatorsOf(definition, forms);
     const kept = (definition.restrictions ?? []).flatMap((restriction) => {

@@ -54,6 +54,7 @@ export const SETTINGS: Record<Setting, string> = {
   biasFormId: 'Risk of bias from',
   biasResults: 'Judgements that apply to this outcome',
   withoutHighRisk: 'Leave out studies at high risk of bias',
+  criticalRisk: 'Results at critical risk of bias',
   exclusions: 'Studies left out',
   restrictions: 'Only some studies or experiments',
   trimFillEstimator: 'Trim and fill',
@@ -85,6 +86,12 @@ export const SETTINGS: Record<Setting, string> = {
   axisFrom: 'Left end of the axis',
   axisTo: 'Right end of the axis',
 };
+
+/** As it is sent. An omitted setting would get a default in a new analysis, and is refused in an update. */
+export const withNulls = (definition: Definition): Schemas['AnalysisDefinitionInput'] => ({
+  ...definition,
+  ...Object.fromEntries((Object.keys(SETTINGS) as Setting[]).map((key) => [key, definition[key] ?? null])),
+});
 
 export const convertsUnits = (definition: Definition) => measureOf(definition).hasUnit;
 

@@ -17,8 +17,11 @@ type Props = {
   children?: ComponentChildren;
 };
 
-/** The daemon keeps these if they are omitted. */
-const KEPT = ['subjectsName', 'proportionName', 'aiUse'];
+/** An omitted statement is refused, so those without a value are sent blank. The scope cannot be cleared. */
+function clearedStatements({ kind, subjects, ...rest }: Schemas['ProtocolStatements']) {
+  const blanks = Object.entries(rest).map(([name, value]) => [name, typeof value === 'string' ? '' : false] as const);
+  return { kind, subjects, ...Object.fromEntries(blanks) };
+}
 
 /** One of the protocol's statements, or a few that belong together. */
 export function Statement({ statement, protocol, draft, isBinding, children }: Props) {
@@ -28,8 +31,7 @@ export function Statement({ statement, protocol, draft, isBinding, children }: P
   const { version, statements } = protocol;
 
   async function save(values: Values, reason: string) {
-    const cleared = Object.fromEntries(KEPT.filter((name) => name in statements).map((name) => [name, '']));
-    const request = { baseVersion: version, statements: { ...cleared, ...values } };
+    const request = { baseVersion: version, statements: { ...clearedStatements(statements), ...values } };
     const { stamp } = await api.post('/protocol', {}, request);
     if (!reason) return;
     // A change that undoes another leaves no amendment, and its reason must not explain an earlier one.

@@ -105,7 +105,7 @@ static inline bool evd_study_result_lacks_spread(const struct evd_study_result *
 /** Does it have a p or t value in place of its spread? */
 bool evd_study_result_has_test(const struct evd_study_result *result);
 
-/* A complete row of evd_bias_rows. */
+/* A row of evd_bias_rows. */
 struct evd_appraised_result {
     struct evd_text name;
     struct evd_text summary; /* with `keeps_sources`: its overall rating and points in words; may be empty */
@@ -136,8 +136,9 @@ struct evd_study_data {
     enum evd_omission_reason reason; /* why it has no gold to analyse */
     struct evd_study_arm *arms;
     struct evd_study_result *results;
-    struct evd_appraised_result *bias_rows;
-    size_t arm_count, result_count, bias_count;
+    struct evd_appraised_result *bias_rows;     /* the complete ones */
+    struct evd_appraised_result *critical_rows; /* see evd_bias_row_is_critical */
+    size_t arm_count, result_count, bias_count, critical_count;
     struct evd_trait *traits; /* its answers to the form's `moderators`; NULL with a reason */
     bool *disputed;           /* by the `order` of its results, for the caller; NULL without a dispute */
     size_t disputed_count;

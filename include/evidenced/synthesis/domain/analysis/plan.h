@@ -99,6 +99,16 @@ struct evd_uuid_map evd_arm_sorting_index(const struct evd_arm_sorting *sorting,
 const struct evd_arm_assignment *evd_arm_assignment_find(const struct evd_uuid_map *index, evd_uuid study,
                                                          struct evd_term arm);
 
+/**
+ * What a new analysis stores of the sorting that was sent with it. A name that `stored` lacks is sorted only into one
+ * of the analysis's two sides, or as not analysed. Other new names stay unsorted, so their studies wait for a person.
+ * Changes to stored entries are kept, and so are exceptions that name a stored intervention.
+ */
+struct evd_arm_sorting *evd_arm_sorting_of_sides(const struct evd_arm_sorting *sent,
+                                                 const struct evd_arm_sorting *stored,
+                                                 const struct evd_analysis_definition *definition,
+                                                 struct evd_arena *arena);
+
 /** Notes under `/sorting` what is wrong with the plan's sorting, such as the lack of an intervention in use. */
 void evd_arm_sorting_check(const struct evd_analysis_plan *plan, struct evd_errors *errors);
 
@@ -111,18 +121,6 @@ bool evd_analysis_stands_alone(const struct evd_analysis_definition *definition)
 /** Check the main analysis that `next` names, unless `stored` did too. That may be NULL. */
 void evd_analysis_main_check(const struct evd_analysis_definition *next, const struct evd_analysis_definition *stored,
                              const struct evd_analysis_plan *plan, struct evd_errors *errors);
-
-/**
- * Notes it if `next` drops all that `stored` has of the settings which clients of release 0.5.0 do not know, or drops
- * an event and keeps a `better` that says the opposite. `next` comes from evd_analysis_with_kept_event.
- */
-void evd_analysis_update_check(const struct evd_analysis_definition *stored, const struct evd_analysis_definition *next,
-                               struct evd_errors *errors);
-
-/** A copy of `next`, with what an older client omits, such as the role, and the event if it counts the same thing. */
-struct evd_analysis_definition *evd_analysis_with_kept_event(const struct evd_analysis_definition *stored,
-                                                             const struct evd_analysis_definition *next,
-                                                             bool keeps_outcomes, struct evd_arena *arena);
 
 /** Notes under `/definition` what is wrong with it. */
 void evd_analysis_definition_check(const struct evd_analysis_definition *definition,

@@ -4,16 +4,21 @@
 
 #include "evidenced/synthesis/domain/analysis/form_data.h"
 
-/** In the arena, borrowing from both. The sorting may exceed EVD_LIMIT_ARM_NAMES, which the caller checks. */
+/**
+ * Each comparison of interventions, whose new names are joined only by their dose. In the arena, borrowing from both.
+ * The sorting may exceed EVD_LIMIT_ARM_NAMES, which the caller checks.
+ */
 struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_plan *plan,
                                                    const struct evd_review_data *data, struct evd_arena *arena);
 
 /**
- * For each listed outcome without such an analysis: all interventions against their controls, at each study's longest
- * follow-up. The definitions have ids, and suit a store of this level. NULL if the review has no single comparison.
+ * The same, unless the review has a single comparison (see evd_arms_suggest_sides). Then the sorting has its two sides,
+ * and the protocol's analyses come first: each listed outcome at each study's longest follow-up. `protocol` has their
+ * rows, and definitions that have ids and suit a store of this level.
  */
-struct evd_protocol_proposals *evd_protocol_analyses_propose(const struct evd_analysis_plan *stored,
-                                                             const struct evd_review_data *data, int level,
-                                                             struct evd_arena *arena);
+struct evd_analysis_proposals evd_analyses_propose_with_protocol(const struct evd_analysis_plan *stored,
+                                                                 const struct evd_review_data *data,
+                                                                 const struct evd_protocol_statements *statements,
+                                                                 int level, struct evd_arena *arena);
 
 #endif

@@ -35,15 +35,6 @@ bool evd_analysis_keeps_own_model(const struct evd_analysis *stored, const struc
 bool evd_analysis_keeps_assumed_correlation(const struct evd_analysis *stored,
                                             const struct evd_analysis_definition *next);
 
-/** A definition that asks for no model takes that of the plan's methods. */
-struct evd_analysis_definition evd_definition_in_plan(const struct evd_analysis_definition *definition,
-                                                      const struct evd_analysis_plan *plan);
-
-/** The method of a new analysis's prediction interval: its own, or else that of its main analysis in the labelled plan.
- */
-struct evd_name evd_inherited_prediction(const struct evd_analysis_definition *definition,
-                                         const struct evd_analysis_plan *plan);
-
 /** Store the methods, and change the analyses that followed the earlier ones. With `changes_all`, also the others. */
 void evd_plan_choose_methods(struct evd_analysis_plan *plan, struct evd_review_methods methods, bool changes_all,
                              struct evd_arena *arena);

@@ -58,10 +58,6 @@ struct evd_analysis_definition *evd_definition_identify(const struct evd_analysi
 struct evd_outcome_sorting *evd_sorting_identify(const struct evd_outcome_sorting *request,
                                                  struct evd_request_naming naming);
 
-/** Do two labelled definitions have the same outcomes? */
-bool evd_definitions_share_outcomes(const struct evd_analysis_definition *a, const struct evd_analysis_definition *b,
-                                    struct evd_arena *scratch);
-
 /** The scope of the options or outcomes that form its subgroups. Nil if they are texts. */
 evd_uuid evd_subgroups_scope(const struct evd_analysis_definition *definition, const struct evd_glossary *glossary);
 

@@ -64,9 +64,12 @@ struct evd_meta_report {
     struct evd_review_scope scope;
     bool omits_cautions; /* in its plots, because the text around them has those */
     bool omits_high_risk, omits_by_choice, omits_other_subgroups;
-    size_t other_score_count;              /* studies with final scores where changes are pooled, or the reverse */
-    struct evd_text restricted_to;         /* as in evd_pooling */
-    struct evd_name_list opposed_controls; /* likewise */
+    bool omits_critical_risk;
+    struct evd_name_list
+        at_critical_risk;          /* the studies with such results, if a person or a proposal decided on them */
+    size_t other_score_count;      /* studies with final scores where changes are pooled, or the reverse */
+    struct evd_text restricted_to; /* as in evd_pooling */
+    struct evd_name_list opposed_controls;              /* likewise */
     const struct evd_analysis_conversions *conversions; /* the definition's; may be NULL if no row is converted */
     const struct evd_text *bias_columns;                /* the names of the rows' judgements, such as "Overall" */
     size_t bias_column_count;

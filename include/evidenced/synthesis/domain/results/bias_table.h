@@ -110,4 +110,14 @@ struct evd_bias_tally {
 struct evd_bias_tally evd_bias_tally_overall(const struct evd_bias_tool *tool, const struct evd_bias_row *rows,
                                              size_t count, struct evd_arena *arena);
 
+/**
+ * ROBINS-I says not to synthesise a result at critical risk. A tool has that rule if it has ROBINS-I's scale: it rates
+ * bias, with options that count as serious and as critical. ROBINS-E and AMSTAR 2 have none that counts as serious.
+ */
+bool evd_bias_tool_has_critical_rule(const struct evd_bias_tool *tool);
+bool evd_bias_form_has_critical_rule(const struct evd_bias_form *form);
+
+/** Does that rule apply to the row? It need not be complete, because reviewers may stop at a critical domain. */
+bool evd_bias_row_is_critical(const struct evd_bias_tool *tool, const struct evd_bias_row *row);
+
 #endif

@@ -391,6 +391,10 @@ static void write_sensitivity(const struct evd_meta_result *result, const struct
 
 static void write_restriction(const struct evd_meta_report *report, struct evd_sentences *out) {
     evd_meta_add_if(report->omits_high_risk, "Studies at high risk of bias were left out.", out);
+    if (report->at_critical_risk.count > 0)
+        EVD_SAY(out, "Results at critical risk of bias were %s (%s).",
+                report->omits_critical_risk ? "left out" : "included",
+                evd_name_list_text(&report->at_critical_risk, out->arena));
     evd_meta_add_if(report->omits_other_subgroups, "Studies outside the chosen subgroups were left out.", out);
     evd_meta_add_if(report->other_score_count > 0,
                     evd_meta_has_mark(report, EVD_META_MARK_CHANGE)

@@ -71,9 +71,11 @@ START_TEST(an_update_keeps_a_renamed_outcome_under_either_name) {
     const struct evd_analysis_definition *replaced = naming.plan->analyses.items[0].definition;
     for (size_t i = 0; i < EVD_COUNT_OF(names); i++) {
         const struct evd_analysis_definition request = {.form = form, .outcomes = {&names[i], 1}};
-        ck_assert_int_eq(
-            evd_definitions_share_outcomes(replaced, evd_definition_identify(&request, replaced, naming), &memory),
-            i < 2);
+        const struct evd_analysis_definition *next = evd_definition_identify(&request, replaced, naming);
+        const struct evd_term before = evd_named_outcome(EVD_NAMED_IDS(replaced), form, replaced->outcomes.items[0],
+                                                         &memory),
+                              after = evd_named_outcome(EVD_NAMED_IDS(next), form, next->outcomes.items[0], &memory);
+        ck_assert_int_eq(evd_terms_equal(before, after), i < 2);
     }
     evd_arena_done(&memory);
 }

@@ -7,7 +7,7 @@ import { Editor } from './editor';
 export function AnalysisEditorPage({ id }: { id?: string }) {
   const [{ copy }] = useQueryState();
   const list = useGet('/analyses', {});
-  const survey = useGet('/analysis-proposals', {});
+  const survey = useGet('/analysis-proposals', {}, { withProtocol: false });
   return (
     <Page
       title={id ? 'Edit the analysis' : copy ? 'Copy the analysis' : 'Define an analysis'}

@@ -1,7 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../../api/context';
 import { isUpgradePending, METHODS_LEVEL } from '../../../api/upgrade';
-import { biasFormFor, proposedMethods } from '../../../rules/analysis';
+import { biasFormFor, measureOf, modelOf, proposedMethods } from '../../../rules/analysis';
 import { basisOfAnalysis } from '../../../rules/outcome-meaning';
 import { Button, Field } from '../../../ui/controls';
 import { useAction, useNavigate } from '../../../ui/hooks';
@@ -13,7 +13,16 @@ import { RestrictionFields } from '../restrictions/restriction-fields';
 import { withPlainRanges } from '../restrictions/ranges';
 import { withSortedNames } from '../sorting/names';
 import { SuggestedArms } from '../sorting/suggested-arms';
-import { applicable, combined, SETTINGS, withIds, withPlainAxis, type Analysis, type Definition } from '../definition';
+import {
+  applicable,
+  combined,
+  SETTINGS,
+  withIds,
+  withNulls,
+  withPlainAxis,
+  type Analysis,
+  type Definition,
+} from '../definition';
 import { NoData } from '../proposals/no-data';
 import { explainStale } from '../../../api/failure';
 import { ChangedNote } from './changed-note';
@@ -36,8 +45,25 @@ function firstDraft({ source, isCopy, list, survey }: Props, stored?: Analysis):
   const form = survey.forms.find(({ outcomes }) => outcomes.length > 0);
   if (!form) return undefined;
   const biasFormId = biasFormFor(form.id, survey.forms);
-  const blank: Definition = { name: '', formId: form.id, biasFormId, measure: 'RR', outcomes: [], times: [] };
+  const { model, hartungKnapp } = list.methods ?? {};
+  const blank: Definition = {
+    name: '',
+    formId: form.id,
+    biasFormId,
+    measure: 'RR',
+    outcomes: [],
+    times: [],
+    model,
+    hartungKnapp,
+  };
   return { input: { ...blank, ...(!isUpgradePending(METHODS_LEVEL) && proposedMethods(blank, list.methods)) } };
+}
+
+/** As in a proposal, proportions get the GLMM in place of REML. */
+function withProposedModel(input: Definition, change: Partial<Definition>): Partial<Definition> {
+  const next = { ...input, ...change };
+  const takesGlmm = change.measure && measureOf(next).source === 'proportion' && modelOf(next) === 'reml';
+  return takesGlmm && !isUpgradePending() ? { ...change, glmm: true } : change;
 }
 
 /** A test that was only proposed follows the measure. */
@@ -62,7 +88,10 @@ export function Editor(props: Props) {
   const definition = applicable(input);
   const suggested = !source && survey.arms.some((arm) => arm.new) ? survey.sorting : undefined;
   const onChange = (change: Partial<Definition>) =>
-    setUnsent({ base, input: withIds(changed(input, change, list), survey.forms) });
+    setUnsent({
+      base,
+      input: withIds(changed(input, source ? change : withProposedModel(input, change), list), survey.forms),
+    });
   const fields = { definition, survey, onChange };
 
   function leave(to?: { id: string }) {
@@ -72,16 +101,18 @@ export function Editor(props: Props) {
 
   function save(event: Event) {
     event.preventDefault();
-    const sent = withPlainConversions(withPlainRanges(withPlainAxis(definition)));
+    const sent = withNulls(withPlainConversions(withPlainRanges(withPlainAxis(definition))));
+    // The editor has no field for it, so a new analysis takes the default.
+    const created = { ...sent, criticalRisk: definition.criticalRisk };
     const send = () =>
       base && stored
         ? api.post(
             '/analyses/{analysis}',
             { analysis: base.id },
-            { baseVersion: base.version, definition: sent, resetsOmitted: true },
+            { baseVersion: base.version, definition: sent },
             { refresh: false },
           )
-        : api.post('/analyses', {}, { definition: sent, sorting: suggested }, { refresh: false });
+        : api.post('/analyses', {}, { definition: created, sorting: suggested }, { refresh: false });
     void action.run(() => send().then(leave, explainStale));
   }
 

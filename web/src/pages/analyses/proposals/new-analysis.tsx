@@ -12,11 +12,11 @@ export function NewAnalysis() {
         statements.kind === 'scoping' ? (
           <>
             <NewSynthesis />
-            <Proposals statements={statements} isOptional />
+            <Proposals isOptional />
           </>
         ) : (
           <>
-            <Proposals statements={statements} />
+            <Proposals />
             <NewSynthesis />
           </>
         )

@@ -1,12 +1,8 @@
-// Which proposals are shown first, and what the protocol's comparison is called. Pure.
+// Which proposals are shown first. Pure.
 import type { Schemas } from '@evidenced/client';
 import { sameName } from '../../../rules/analysis';
-import { armsOf, type Sorting } from '../sorting/sorting';
 
 type Survey = Pick<Schemas['AnalysisProposals'], 'proposals' | 'protocol'>;
-
-/** A longer statement of the protocol is a description, which does not fit in a plot. */
-const LONGEST_NAME = 40;
 
 /**
  * Proposals of one study are folded away, unless there are no others. So are the narrower proposals of an outcome
@@ -27,18 +23,4 @@ export function offersOf({ proposals, protocol }: Survey) {
     others,
     othersFolded: proposals.filter((each) => !others.includes(each)),
   };
-}
-
-/** A new group of several arms takes the protocol's word for its side, if that is short. */
-export function withProtocolNames(
-  sorting: Sorting,
-  { intervention, comparator }: { intervention?: string; comparator?: string },
-): Sorting {
-  const stated = [intervention, comparator].map((text = '') => text.trim().replace(/\.$/, ''));
-  const interventions = sorting.interventions.map((each, at) => {
-    const name = stated[at];
-    const fits = name && name.length <= LONGEST_NAME && armsOf(sorting, each.id).length > 1;
-    return fits ? { ...each, name } : each;
-  });
-  return sameName(interventions[0]?.name, interventions[1]?.name) ? sorting : { ...sorting, interventions };
 }

@@ -8,16 +8,15 @@ import type { Definition } from '../definition';
 import { NewOutcomes } from '../sorting/new-outcomes';
 import type { Sorting } from '../sorting/sorting';
 import { SuggestedArms } from '../sorting/suggested-arms';
-import { offersOf, withProtocolNames } from './offers';
+import { offersOf } from './offers';
 import { ProposalRow } from './proposal-row';
 import { ProtocolCard } from './protocol-card';
 import { ProtocolRow } from './protocol-row';
 
-export type Statements = Parameters<typeof withProtocolNames>[1];
-type Props = { survey: Schemas['AnalysisProposals']; stored: Sorting; statements: Statements };
+type Props = { survey: Schemas['AnalysisProposals']; stored: Sorting };
 
 /** The protocol's analysis, then what else the studies allow. */
-export function ProposalLists({ survey, stored, statements }: Props) {
+export function ProposalLists({ survey, stored }: Props) {
   const { api, link } = useProject();
   const navigate = useNavigate();
   const action = useAction();
@@ -25,7 +24,7 @@ export function ProposalLists({ survey, stored, statements }: Props) {
   const { sorting, arms, protocol } = survey;
   const { first, firstFolded, others, othersFolded } = offersOf(survey);
   const areSidesNew = stored.interventions.length === 0;
-  const named = protocol && (areSidesNew ? withProtocolNames(protocol.sorting, statements) : protocol.sorting);
+  const named = protocol?.sorting;
   const sides = named && areSidesNew && typed ? { ...named, interventions: typed } : named;
   const foldedCount = firstFolded.length + othersFolded.length;
 

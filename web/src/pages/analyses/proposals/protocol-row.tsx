@@ -20,7 +20,7 @@ type Props = {
 /** One outcome, with the arms and the time that each study gives. */
 export function ProtocolRow({ proposal, sorting, isFirst, action, onCreate }: Props) {
   const { archived } = useProject();
-  const { definition, studyCount, rows, waiting } = proposal;
+  const { definition, studyCount, rows, waiting, leftOut } = proposal;
   const nameOf = (id?: string) => sorting.interventions.find((each) => each.id === id)?.name || 'Unnamed';
   return (
     <li class="stack tight protocol-proposal">
@@ -44,6 +44,12 @@ export function ProtocolRow({ proposal, sorting, isFirst, action, onCreate }: Pr
           timeText(time),
         ])}
       />
+      {leftOut && (
+        <p class="muted">
+          Results at critical risk of bias are left out: {leftOut.map(({ label }) => label).join('; ')}. You can include
+          them under the plot.
+        </p>
+      )}
       {waiting.length > 0 && (
         <details>
           <summary>{count(waiting.length, 'more study waits', 'more studies wait')}</summary>

@@ -8,7 +8,7 @@ import { SideArms } from '../sorting/side-arms';
 /** For an analysis that was planned before any arm was grouped: its two sides, as the marked controls suggest them. */
 export function PlannedArms() {
   const { api, link } = useProject();
-  const sorting = useGet('/analysis-proposals', {}, { withProtocol: true }).value?.protocol?.sorting;
+  const sorting = useGet('/analysis-proposals', {}).value?.protocol?.sorting;
   if (!sorting?.arms.length) return null;
   return (
     <Card title="Do these arms belong together?" actions={<a href={link('arms')}>Group the arms differently</a>}>

@@ -13,6 +13,7 @@ import { explainStale } from '../../../api/failure';
 import { MeaningQuestion } from '../meaning/meaning-question';
 import { StudyLists } from '../studies/study-lists';
 import { comparisonText } from '../wording';
+import { CriticalRiskNote } from './critical-risk-note';
 import { DoubtsNote } from './doubts-note';
 import { Figures } from './figures';
 import { PaperCard } from './paper-card';
@@ -91,6 +92,7 @@ export function ResultView({ analysis, sorting, conclusions, children }: Props) 
             <>
               <Summary result={value} conclusion={conclusion} />
               <DoubtsNote result={value} />
+              <CriticalRiskNote result={value} />
               <UnclearNames result={value} />
               {sorting.arms.length === 0 && definition.comparatorId && !archived && <PlannedArms />}
               {value.lacksDirection && !archived && <MeaningQuestion result={value} sorting={sorting} />}

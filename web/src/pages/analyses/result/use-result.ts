@@ -1,7 +1,7 @@
 // What the parts of a result share.
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../../api/context';
-import type { Definition } from '../definition';
+import { withNulls, type Definition } from '../definition';
 import { explainStale } from '../../../api/failure';
 
 export type Result = Schemas['AnalysisResult'];
@@ -26,7 +26,7 @@ export function useUpdate({ analysis: { id, version, definition } }: Result) {
       .post(
         '/analyses/{analysis}',
         { analysis: id },
-        { baseVersion: version, definition: { ...definition, ...change }, resetsOmitted: true },
+        { baseVersion: version, definition: withNulls({ ...definition, ...change }) },
       )
       .catch(explainStale);
 }

@@ -13,7 +13,7 @@ import { ARMS, OUTCOMES, TIMES, type Subject } from './subjects';
 function SortingPage({ subject }: { subject: Subject }) {
   const { api, link } = useProject();
   const [{ analysis }] = useQueryState();
-  const survey = useGet('/analysis-proposals', {});
+  const survey = useGet('/analysis-proposals', {}, { withProtocol: false });
   const list = useGet('/analyses', {});
 
   function sorterOf(found: Schemas['AnalysisProposals'], plan: Schemas['AnalysisList']) {

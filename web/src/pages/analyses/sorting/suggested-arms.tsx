@@ -24,7 +24,7 @@ export function SuggestedArms({ sorting, arms }: { sorting: Sorting; arms: Arm[]
         <>
           <p class="muted">
             Each box is a suggested intervention, with the names that the papers use. If two boxes mean the same, group
-            the arms first. Creating an analysis uses these suggestions.
+            the arms first. Creating an analysis groups only its own two sides. A study with other arms waits.
           </p>
           <ul class="row tight suggested-arms">
             {groups.map(({ intervention, arms: own }) => {

@@ -19,7 +19,7 @@ const LISTS = [
 
 function listOf({ needsAttention, reason }: Schemas['AnalysisStudy']): string {
   if (needsAttention) return 'waiting';
-  if (reason === 'excluded' || reason === 'highRisk') return 'leftOut';
+  if (reason === 'excluded' || reason === 'highRisk' || reason === 'criticalRisk') return 'leftOut';
   if (!reason) return 'pooled';
   return LISTS.some(({ key }) => key === reason) ? reason : 'other';
 }
