@@ -129,6 +129,7 @@ void evd_attempt_want_admission(struct evd_call *call) {
     evd_access_hold_want(call);
     EVD_WANT(call, ACCOUNT, call->account, &reads->account);
     if (needs_no_membership(call->command)) return;
+    evd_blinding_want_level(call);
     if (acts_as_operator(call))
         EVD_WANT(call, PROJECT, call->ids.project, &reads->project);
     else
@@ -150,6 +151,7 @@ void evd_attempt_admit(struct evd_call *call) {
     struct evd_reads *reads = call->reads;
     reads->admitted = true;
     evd_access_hold_admit(call);
+    evd_blinding_admit_level(call);
     evd_attempt_admit_token(call);
     call->membership = reads->membership;
     bool belongs = needs_no_membership(call->command) ||

@@ -97,6 +97,7 @@ struct evd_reads {
     } definitions[EVD_READ_DEFINITIONS];
     size_t definition_count;
     struct evd_wanted_person *people;
+    const struct evd_service *service;     /* see evd_blinding_want_level */
     uint64_t revision;                     /* of the project before the snapshot; 0 unless the call is a view */
     struct evd_commit_counter *committing; /* the counter that this attempt has begun a commit in, or NULL */
     uint64_t stored_revision;              /* 0 until it is read */
@@ -260,5 +261,14 @@ void evd_conformance_check(struct evd_call *call);
         if (passing->commit != EVD_COMMIT_READ && passing->scope != EVD_WRITES_INSTANCES && !(call)->is_background)    \
             EVD_CRASH_POINT(id);                                                                                       \
     } while (0)
+
+/* blinding.c */
+
+/** Makes a project or membership that was just decoded strict, if the store's level says so. */
+void evd_blinding_apply_level(struct evd_call *call, evd_collection in, void *record);
+
+/** Before and after the admission's fetch. Repeats the attempt if another daemon has activated that level. */
+void evd_blinding_want_level(struct evd_call *call);
+void evd_blinding_admit_level(struct evd_call *call);
 
 #endif

@@ -100,6 +100,7 @@ static void *decode(struct evd_call *call, evd_collection in, struct evd_image i
     case EVD_DECODED_UNKNOWN_NAME: reads->met_unknown_name = true; break;
     case EVD_DECODED_CORRUPT: evd_attempt_settle_store(call, EVD_STORE_CORRUPT);
     }
+    evd_blinding_apply_level(call, in, record);
     bool is_ignored = reads->tolerates_future && evd_stamp_is_future(record->stamp, call->now_ms);
     if (record->stamp > reads->largest && !is_ignored) reads->largest = record->stamp;
     return record;

@@ -75,7 +75,7 @@ uint64_t evd_revision_get(const struct evd_runtime *runtime, evd_uuid project) {
     return own == 0 || shared == 0 ? 0 : own + shared + (uint64_t)revisions->epoch;
 }
 
-uint64_t evd_call_revision(struct evd_call *call) {
+static uint64_t revision_of_records(struct evd_call *call) {
     struct evd_reads *reads = call->reads;
     if (reads->may_read_revision) {
         reads->may_read_revision = false;
@@ -83,4 +83,10 @@ uint64_t evd_call_revision(struct evd_call *call) {
     }
     if (reads->stored_revision != 0) return reads->stored_revision;
     return reads->revision == evd_revision_get(call->runtime, call->ids.project) ? reads->revision : 0;
+}
+
+/* An activation writes none of a project's records, but changes what its members may see. Both numbers only rise. */
+uint64_t evd_call_revision(struct evd_call *call) {
+    const uint64_t revision = revision_of_records(call);
+    return revision == 0 ? 0 : revision + (uint64_t)call->level;
 }

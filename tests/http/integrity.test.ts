@@ -39,6 +39,7 @@ test('each administrative command is logged once, and projects are checked on sc
       'PublishForm',
       'CreateStage',
       'CreateForm',
+      'RequestDisclosure',
       'CreateProject',
     ],
   );

@@ -33,14 +33,14 @@ test('it has criteria, stages, shared tags, frozen flows and removed records, an
   assert.deepEqual(cells('removed-references.csv', 'title'), ['Study 1']);
   assert.ok(cells('frozen-reports.csv', 'name', 'key', 'part', 'n').includes('Submitted|excluded_other||1'));
 
-  const withheld = async () =>
-    (await archive(review)).manifest.withheld.map(({ kind, count }: { kind: string; count?: number }) =>
+  const withheld = async (of = review, ...flags: string[]) =>
+    (await archive(of, ...flags)).manifest.withheld.map(({ kind, count }: { kind: string; count?: number }) =>
       `${kind} ${count ?? ''}`.trim(),
     );
   assert.deepEqual(await withheld(), ['workOnRemovedStudies 1', 'files', 'unfinishedWork', 'history']);
-  await body(admin.post(`${path}/members`, { investigatorId: admin.id, roles: ['admin', 'reviewer'] }));
-  assert.deepEqual((await withheld()).slice(0, 2), ['blindedVotes 1', 'blindedTags']);
-  assert.deepEqual((await archive(review)).cells('tags.csv', 'tag'), []);
+  const blinded = Review.of(daemon, await review.member('admin', 'reviewer'), review.project);
+  assert.deepEqual((await withheld(blinded)).slice(0, 2), ['blindedVotes 1', 'blindedTags']);
+  assert.deepEqual((await archive(blinded)).cells('tags.csv', 'tag'), []);
 });
 
 test('paths keep any script, and the start and extension of a long name', async () => {

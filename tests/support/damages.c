@@ -6,6 +6,7 @@
 #include "evidenced/domain/sessions/head_page.h"
 #include "evidenced/domain/sessions/pins.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/level.h"
 
 static struct damaged damaged;
 
@@ -42,7 +43,9 @@ static void another_question(void) {
            record->questions.items[1].label = EVD_TEXT("not what was published"));
 }
 
+/* It has an effect only before the activation. */
 static void unblinded_alone(void) {
+    house_restart_at_level(damaged.house, EVD_LEVEL_SAFE_DEFAULTS - 1);
     CHANGE(membership, evd_membership_id(damaged.house->project, damaged.house->admin), record->is_strict = false);
 }
 

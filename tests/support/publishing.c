@@ -24,6 +24,7 @@ static const struct {
     unsigned store_calls;
     bool leaves_running;
 } script[] = {
+    {&evd_command_request_disclosure, "{'wholeProject':true}", 5, false},
     {&evd_command_edit_form, "{'baseVersion':3,'questions':[{'id':'arm','label':'Group','kind':'unit'}]}", 7, false},
     {&evd_command_get_form_changes, NULL, 3, false},
     {&evd_command_preview_form, NULL, 20, false},
@@ -55,8 +56,7 @@ static const struct {
     {&evd_command_get_integrity, NULL, 3, false},
     {&evd_command_reopen_project, "{'reason':'R'}", 5, false},
     {&evd_command_set_enrolment, "{'enrolled':true}", 6, false},
-    {&evd_command_set_blinding, "{'blinding':'strict'}", 7, false},
-    {&evd_command_request_disclosure, "{'wholeProject':true}", 5, false},
+    {&evd_command_set_blinding, "{'blinding':'strict'}", 6, false},
     {&evd_command_list_disclosures, NULL, 2, false},
 };
 

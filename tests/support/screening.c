@@ -1,6 +1,5 @@
 #include "screening.h"
 
-#include "behind.h"
 #include "calls.h"
 #include "extraction.h"
 #include "imports.h"
@@ -80,7 +79,6 @@ static const struct reply *step(struct run *run, const struct evd_command *comma
 static void set_up(struct run *run) {
     struct evd_ids *ids = &run->ids;
     ids->project = imports_id(step(run, &evd_command_create_project, 0, 0, json_of("{'name':'P'}")), "id");
-    behind_blind_by_role(run->house, ids->project, person(0)); /* publishing_run_all makes it strict */
     for (unsigned who = 1; who <= 2; who++)
         step(run, &evd_command_set_member, 0, 0,
              json_of("{'investigatorId':%s,'roles':['reviewer']}", quote(person(who)).text));

@@ -4,6 +4,7 @@
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/level.h"
+#include "evidenced/runtime/blinding.h"
 #include "evidenced/workflow/discussion.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -97,7 +98,8 @@ static void write_derive(struct evd_call *call) {
                                         .text = evd_text_trim(request->text),
                                         .author = call->caller,
                                         .written_at = call->now_ms,
-                                        .written = call->stamp};
+                                        .written = call->stamp,
+                                        .is_strict = evd_call_is_always_strict(call)};
     EVD_INSERT_RECORD(call, study_message, &message);
     evd_notify_message(call, &message);
     respond(call, &message);

@@ -4,6 +4,7 @@
  */
 #include "commands/dump/people.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/runtime/blinding.h"
 #include "evidenced/runtime/copy.h"
 #include "evidenced/runtime/level.h"
 
@@ -42,6 +43,7 @@ static void load_read(struct evd_call *call) {
     const struct evd_member_load members = {.links = links.texts,
                                             .link_count = links.count,
                                             .keeps_roles = evd_call_argument(call, &keep_members).number != 0,
+                                            .is_always_strict = evd_call_is_always_strict(call),
                                             .now_ms = call->now_ms};
     if (block->is_last) evd_loaded_people_read(&state->people, call, block, &members);
 }
@@ -107,6 +109,8 @@ static struct evd_outcome load_refuse(struct evd_call *call) {
 static bool adapt(const struct evd_call *call, evd_collection in, void *record) {
     if (in == EVD_IN_STUDY && ((struct evd_study *)record)->lock_token.size_bytes > 0)
         ((struct evd_study *)record)->lock_token = (struct evd_text){0};
+    else if (in == EVD_IN_PROJECT && !((struct evd_project *)record)->is_strict)
+        ((struct evd_project *)record)->is_strict = true;
     else if (in == EVD_IN_OPEN_OPERATION)
         ((struct evd_open_operation *)record)->lease_expires_at = call->now_ms; /* so that a daemon takes it over */
     else if (in == EVD_IN_PROJECT_CHECK)

@@ -1,5 +1,5 @@
 /*
- * Strict blinding, and requests to see colleagues' work.
+ * Requests to see colleagues' work, and making an old project strict before the activation does (runtime/blinding.c).
  *
  * Both are copied to the memberships, which every call reads anyway. Every change of members also writes the project,
  * so it conflicts with the switch and no membership is missed.
@@ -35,8 +35,7 @@ static void switch_derive(struct evd_call *call) {
     for (size_t i = 0; i < state->member_count; i++) {
         if (state->members[i]->is_strict) continue;
         struct evd_membership *membership = EVD_CHANGE(call, membership, state->members[i]);
-        evd_access_record(membership, call->stamp, evd_call_arena(call));
-        membership->is_strict = true;
+        evd_member_make_strict(membership, call->stamp, evd_call_arena(call));
         EVD_REPLACE_RECORD(call, membership, membership);
     }
     struct evd_project *project = EVD_CHANGE(call, project, state->project);

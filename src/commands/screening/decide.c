@@ -10,6 +10,7 @@
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/placed_id.h"
+#include "evidenced/runtime/blinding.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/workflow/discussion.h"
 #include "evidenced/workflow/study_event.h"
@@ -192,7 +193,8 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
         /* Release 0.9.0 would go on rating the vote. */
         state->decision.cancels = cancels && evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS;
         receipt.stays_rated = state->decision.withdrawn && !cancels;
-        evd_step_note_work(update->study, state->decision.profile, call->caller, call->stamp, evd_call_arena(call));
+        evd_step_note_work(update->study, state->decision.profile, evd_call_work_start(call, call->caller),
+                           evd_call_arena(call));
         state->decision.drawn_at =
             evd_ranking_drawn_at(update->study, state->at.rules->profile, call->caller, call->stamp);
     }

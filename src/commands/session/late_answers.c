@@ -92,7 +92,8 @@ static enum evd_exposure_class colleague_class(struct evd_call *call, struct lat
             (is_interim || !anticipates_request(call, search, version->base.id)))
             continue;
         checked_seq = version->form_version_seq;
-        const struct evd_late_source source = {.kind = EVD_SOURCE_IS_VERSION, .written = version->base.stamp};
+        const struct evd_late_source source = {
+            .kind = EVD_SOURCE_IS_VERSION, .written = version->base.stamp, .is_strict = version->is_strict};
         class = source_class(call, search, source, checked_seq);
     }
     return class;
@@ -110,7 +111,8 @@ static enum evd_exposure_class late_messages_class(struct evd_call *call, struct
             first = message;
     }
     if (first == NULL) return EVD_EXPOSURE_INDEPENDENT;
-    const struct evd_late_source source = {.kind = EVD_SOURCE_IS_MESSAGE, .written = first->written};
+    const struct evd_late_source source = {
+        .kind = EVD_SOURCE_IS_MESSAGE, .written = first->written, .is_strict = first->is_strict};
     return source_class(call, search, source, INT64_MAX);
 }
 

@@ -8,6 +8,7 @@
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/blinding.h"
 #include "evidenced/runtime/level.h"
 
 /* Writes the session's record, which points to the new version. Inserts it unless an autosave or a version has. */
@@ -74,6 +75,7 @@ static void mark_exposure(const struct evd_call *call, const struct evd_session_
     /* With strict blinding the service knows what it showed, so the client need not say. */
     bool is_declared = !is_own || outcome->exposed->asked != NULL || evd_blinding_is_strict(call->membership);
     version->access = base != NULL && base->access.value == EVD_EXPOSURE_INFORMED ? base->access : evd_name_of(access);
+    version->is_strict = evd_call_is_always_strict(call);
     version->exposures_declared = is_declared && access == EVD_EXPOSURE_INDEPENDENT;
     version->exposures_declared_so_far =
         version->exposures_declared && (base == NULL || base->exposures_declared_so_far);
@@ -172,7 +174,7 @@ static int64_t write_study(struct evd_call *call, const struct evd_session_reads
     struct evd_study *study = read->update->study;
     const struct evd_form_summary *entry = read->summary;
     const bool stays_settled = keeps_task_settled(call, read, outcome);
-    evd_step_note_work(study, session->form, read->author, call->stamp, arena);
+    evd_step_note_work(study, session->form, evd_call_work_start(call, read->author), arena);
     if (evd_study_counts_session(study, session)) entry = evd_summary_put_session(entry, read->form, session, arena);
     study->summary = evd_summary_with(study->summary, read->form, entry, arena);
     if (stays_settled) evd_task_keep_settled(study, session->form, arena);

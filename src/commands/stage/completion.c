@@ -265,7 +265,7 @@ static void complete_read(struct evd_call *call) {
     struct completing *state = EVD_CALL_STATE(call, completing);
     EVD_WANT(call, STAGE, call->ids.stage, &state->stage);
     evd_reader_fetch(call);
-    if (!evd_blinding_is_strict(call->membership)) return;
+    if (evd_totals_are_visible(call->membership, EVD_SLOT_PROFILE, evd_uuid_nil())) return;
     const struct evd_stage_rules *rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
     state->hides_votes = rules != NULL && evd_form_hides_votes(call, rules->settings->form);
 }

@@ -52,6 +52,22 @@ void evd_access_record(struct evd_membership *member, evd_stamp now, struct evd_
     member->past_access = evd_arena_copy(arena, &access, sizeof access);
 }
 
+void evd_member_make_strict(struct evd_membership *member, evd_stamp now, struct evd_arena *arena) {
+    if (member->is_strict) return;
+    evd_access_record(member, now, arena);
+    member->is_strict = true;
+}
+
+void evd_member_activate_strict(struct evd_membership *member, struct evd_arena *arena) {
+    if (member->is_strict) return;
+    struct evd_past_access access = member->past_access != NULL ? *member->past_access : untracked_access(member);
+    access.read_votes_by_role = reads_open_work(member, EVD_SLOT_PROFILE);
+    access.read_answers_by_role = reads_open_work(member, EVD_SLOT_FORM);
+    if (access.untracked_votes == UINT64_MAX) access.untracked_votes = INT64_MAX; /* the last that can be stored */
+    member->past_access = evd_arena_copy(arena, &access, sizeof access);
+    member->is_strict = true;
+}
+
 /* What there was to read. */
 
 const struct evd_step_history *evd_step_history_find(const struct evd_study *study, evd_uuid scope) {
@@ -122,11 +138,10 @@ struct evd_step_history evd_step_history_of(const struct evd_study *study, evd_u
     return step_with(study, scope, starts_of(study, scope), arena);
 }
 
-void evd_step_note_work(struct evd_study *study, evd_uuid scope, evd_uuid author, evd_stamp now,
-                        struct evd_arena *arena) {
-    assert(now > EVD_NOT_RECORDED);
+void evd_step_note_work(struct evd_study *study, evd_uuid scope, struct evd_work_start start, struct evd_arena *arena) {
+    assert(start.at > EVD_NOT_RECORDED);
     struct starts starts = starts_of(study, scope);
-    add_start(&starts, (struct evd_work_start){.author = author, .at = now});
+    add_start(&starts, start);
     const struct evd_step_history step = step_with(study, scope, starts, arena);
     evd_step_history_store(study, &step, arena);
 }
@@ -181,12 +196,13 @@ void evd_steps_split(struct evd_study *duplicate, struct evd_arena *arena) {
 
 /* The classes. */
 
-/* Since when a colleague has had work on the step; 0 if none has. */
-static evd_stamp colleague_since(const struct evd_membership *author, const struct evd_study *study, evd_uuid scope) {
+/* When the first colleague began on the step. Its stamp is 0 if none has. */
+static struct evd_work_start colleague_start(const struct evd_membership *author, const struct evd_study *study,
+                                             evd_uuid scope) {
     const struct starts starts = starts_of(study, scope);
     for (size_t i = 0; i < starts.count; i++)
-        if (!evd_uuid_equal(starts.items[i].author, author->investigator)) return starts.items[i].at;
-    return 0;
+        if (!evd_uuid_equal(starts.items[i].author, author->investigator)) return starts.items[i];
+    return (struct evd_work_start){0};
 }
 
 /* With another study, or in the file from which it was adopted. */
@@ -199,7 +215,8 @@ enum evd_exposure_class evd_vote_class(const struct evd_membership *author, cons
                                        evd_uuid profile) {
     const struct evd_past_access access = evd_access_of(author);
     const struct evd_profile_summary *entry = evd_screening_find(study, profile);
-    evd_stamp since = colleague_since(author, study, profile);
+    const struct evd_work_start start = colleague_start(author, study, profile);
+    const evd_stamp since = start.at;
     if (since == 0 || since > access.others) return EVD_EXPOSURE_INDEPENDENT;
     if (evd_step_is_disclosed(author, profile, study)) return EVD_EXPOSURE_INFORMED;
     bool has_voted = author->is_strict && evd_screening_took_part(entry, author->investigator);
@@ -208,7 +225,8 @@ enum evd_exposure_class evd_vote_class(const struct evd_membership *author, cons
         bool is_reopened = author->is_strict && !has_voted && entry->outcome->final.value == EVD_SCREENING_PENDING;
         return evd_outcomes_are_visible(author) && !is_reopened ? EVD_EXPOSURE_INFORMED : EVD_EXPOSURE_UNKNOWN;
     }
-    bool could_read = since <= access.open_votes || was_shown_elsewhere(author, study, profile, since);
+    bool could_read = since <= access.open_votes || (access.read_votes_by_role && !start.is_strict) ||
+                      was_shown_elsewhere(author, study, profile, since);
     return could_read ? EVD_EXPOSURE_UNKNOWN : EVD_EXPOSURE_INDEPENDENT;
 }
 
@@ -229,13 +247,15 @@ static bool was_ready_for(const struct evd_study *study, evd_uuid form, const st
 static enum evd_exposure_class access_class(const struct evd_membership *author, const struct evd_study *study,
                                             evd_uuid form, bool was_closed) {
     const struct evd_past_access access = evd_access_of(author);
-    evd_stamp since = colleague_since(author, study, form);
+    const struct evd_work_start start = colleague_start(author, study, form);
+    const evd_stamp since = start.at;
     bool had_role = since != 0 && since <= access.others;
     if (had_role && evd_step_is_disclosed(author, form, study)) return EVD_EXPOSURE_INFORMED;
     bool has_gold = !evd_uuid_is_nil(evd_task_latest_snapshot(evd_task_find(study, form)));
     if (has_gold && (evd_gold_is_visible(study, form, author) || (since != 0 && since <= access.gold)))
         return EVD_EXPOSURE_UNKNOWN;
-    bool could_read = since <= access.open_answers || was_closed || was_shown_elsewhere(author, study, form, since);
+    bool could_read = since <= access.open_answers || (access.read_answers_by_role && !start.is_strict) || was_closed ||
+                      was_shown_elsewhere(author, study, form, since);
     return had_role && could_read ? EVD_EXPOSURE_UNKNOWN : EVD_EXPOSURE_INDEPENDENT;
 }
 
@@ -246,7 +266,7 @@ enum evd_exposure_class evd_version_access_class(const struct evd_membership *au
 }
 
 bool evd_form_was_readable(const struct evd_membership *author, const struct evd_study *study, evd_uuid form) {
-    if (colleague_since(author, study, form) == 0) return false;
+    if (colleague_start(author, study, form).at == 0) return false;
     const struct evd_summary_member *own = evd_task_reviewer(study, form, author->investigator);
     bool may_have_completed = own->version_seq > 0 && own->state.value != EVD_SESSION_SAVED_INCOMPLETE;
     return access_class(author, study, form, may_have_completed || evd_step_was_ever_ready(study, form)) !=

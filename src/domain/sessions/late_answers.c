@@ -74,6 +74,7 @@ enum evd_exposure_class evd_late_source_class(const struct evd_membership *autho
     if (had_role && evd_step_is_disclosed(author, form, study)) return EVD_EXPOSURE_INFORMED;
     /* Whoever has handed in reads the messages, even as a plain reviewer. */
     if (source.kind == EVD_SOURCE_IS_MESSAGE && source.was_handed_in) return EVD_EXPOSURE_UNKNOWN;
-    const bool was_visible = source.was_handed_in || source.was_settled || source.written <= access.open_answers;
+    const bool was_visible = source.was_handed_in || source.was_settled || source.written <= access.open_answers ||
+                             (access.read_answers_by_role && !source.is_strict);
     return had_role && was_visible ? EVD_EXPOSURE_UNKNOWN : EVD_EXPOSURE_INDEPENDENT;
 }

@@ -67,9 +67,16 @@ static evd_stamp earlier_access(const struct evd_membership *author) {
     return until == UINT64_MAX ? 0 : until;
 }
 
+/* Did her role show her the messages of open steps until the activation made the project strict? */
+static bool had_access_by_role(const struct evd_membership *author) {
+    const struct evd_past_access access = evd_access_of(author);
+    return access.read_votes_by_role && access.open_votes != UINT64_MAX;
+}
+
 bool evd_messages_may_inform(const struct evd_membership *author, const struct evd_study *study, evd_uuid scope,
                              const struct evd_form_session_version *base) {
-    if (had_handed_in(author, study, scope, base) || earlier_access(author) != 0) return true;
+    if (had_handed_in(author, study, scope, base) || earlier_access(author) != 0 || had_access_by_role(author))
+        return true;
     if (reads_votes(author, study, scope) || reads_answers(author, study, scope)) return true;
     /* Her Exclude in a stage with this form has shown her its messages. */
     const struct evd_canonical_summary *summary = evd_summary_of(study);
@@ -90,7 +97,8 @@ enum evd_exposure_class evd_messages_class(const struct evd_membership *author, 
         if (!evd_uuid_equal(steps->profile, scope) && !evd_uuid_equal(steps->form, scope)) continue;
         if (evd_message_is_visible(author, study, message) || had_handed_in(author, study, scope, base))
             return EVD_EXPOSURE_INFORMED;
-        if (message->written <= earlier_access(author)) class = EVD_EXPOSURE_UNKNOWN;
+        if (message->written <= earlier_access(author) || (had_access_by_role(author) && !message->is_strict))
+            class = EVD_EXPOSURE_UNKNOWN;
     }
     return class;
 }

@@ -62,13 +62,18 @@ struct evd_outcome evd_members_load(struct evd_membership *const *members, size_
     assert(count <= EVD_LIMIT_PROJECT_MEMBERS); /* the dump's reader checked it */
     bool *is_named = EVD_NEW_ARRAY(arena, bool, count);
     struct evd_outcome outcome = apply_links(members, count, load, is_named, arena);
+    const evd_stamp now = (evd_stamp)(load->now_ms + 1) << EVD_STAMP_COUNTER_BITS; /* above all of this millisecond */
     struct evd_uuid_map accounts;
     evd_uuid_map_init(&accounts, arena, count);
     for (size_t i = 0; i < count && outcome.code == EVD_OK; i++) {
         struct evd_membership *member = members[i];
         evd_uuid account = evd_member_account(member);
+        if (load->is_always_strict)
+            evd_member_activate_strict(member, arena);
+        else
+            evd_member_make_strict(member, now, arena);
         if (!is_named[i] && !load->keeps_roles) {
-            evd_access_record(member, (evd_stamp)load->now_ms << EVD_STAMP_COUNTER_BITS, arena);
+            evd_access_record(member, now, arena);
             member->roles.count = 0;
         }
         member->is_unconfirmed = !member->is_unlinked;

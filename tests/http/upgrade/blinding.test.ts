@@ -12,7 +12,7 @@ testUpgrade(
   'old work is not called independent where a role could have shown a colleague’s',
   { from: ['0.5.0'] },
   async ({ daemon }) => {
-    const review = await Review.ready(daemon, 2);
+    const review = await Review.readyBlinded(daemon, 2);
     const { admin: ada, path } = review;
     const [first, second] = review.studies as [string, string];
     const screening = await Screening.add(review, { agreement: { mode: 'dual' } });
@@ -57,7 +57,6 @@ testUpgrade(
   async ({ daemon, release, context }) => {
     await upgrade(daemon);
     const review = await Review.ready(daemon);
-    await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
     const old = await Daemon.start(
       { store: 'embedded' },
       {},

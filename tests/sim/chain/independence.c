@@ -2,9 +2,10 @@
 #include "independence.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/records/level.h"
 
 enum { STEPS = 160, SWITCH_STEP = 50, DUMP_STEP = 140 };
-enum blinding { FROM_THE_START, PART_WAY, NEVER, BLINDINGS };
+enum blinding { FROM_THE_START, BY_ACTIVATION, BY_DUMP, BLINDINGS };
 
 static void set_roles(struct independence *model, unsigned who, unsigned roles) {
     struct chain *chain = model->chain;
@@ -162,7 +163,10 @@ static void create_project(struct independence *model) {
 static void set_up(struct independence *model) {
     struct chain *chain = model->chain;
     create_project(model);
-    if (!model->is_strict) behind_blind_by_role(&chain->house, chain->ids.project, person(ADMIN));
+    if (!model->is_strict) {
+        house_restart_at_level(&chain->house, EVD_LEVEL_SAFE_DEFAULTS - 1);
+        behind_blind_by_role(&chain->house, chain->ids.project, person(ADMIN));
+    }
     chain->team = MEMBERS;
     chain_must(chain, &evd_command_set_member, ADMIN,
                json_of("{'investigatorId':%s,'roles':['admin']}", ID(person(OBSERVER))));
@@ -175,9 +179,9 @@ static void set_up(struct independence *model) {
         (void)step_add_study(chain, (struct target){0});
 }
 
-static void turn_on_blinding(struct independence *model) {
-    model->chain->action = "turning on strict blinding";
-    chain_must(model->chain, &evd_command_set_blinding, ADMIN, json_of("{'blinding':'strict'}"));
+static void activate(struct independence *model) {
+    model->chain->action = "the activation";
+    house_restart_at_level(&model->chain->house, EVD_RECORDS_LEVEL);
     model->is_strict = true;
     end_step(model, ~0U);
 }
@@ -187,6 +191,7 @@ static void dump_and_load(struct independence *model) {
     model->chain->action = "dump and load";
     ck_assert(disclose(model, ADMIN, json_of("{'wholeProject':true}"), ~0U, ~0U));
     chain_dump_and_load(model->chain);
+    model->is_strict = true;
     end_step(model, ~0U);
 }
 
@@ -195,7 +200,7 @@ void independence_run(struct chain *chain, unsigned marks[MARKS]) {
     struct independence model = {.chain = chain, .is_strict = blinding == FROM_THE_START};
     set_up(&model);
     while (chain->step < STEPS) {
-        if (chain->step == SWITCH_STEP && blinding == PART_WAY) turn_on_blinding(&model);
+        if (chain->step == SWITCH_STEP && blinding == BY_ACTIVATION) activate(&model);
         if (chain->step == DUMP_STEP) dump_and_load(&model);
         take_step(&model);
     }

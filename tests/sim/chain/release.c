@@ -122,4 +122,5 @@ void release_upgrade(struct chain *chain) {
     open_data(chain, evd_text_print(&chain->arena, "%s/store", chain->data).bytes);
     chain_run_job(chain, &evd_job_backfill_outcomes);
     operations_finish(&chain->house);
+    house_ask_to_see_all(&chain->house, chain->ids.project, person(OBSERVER));
 }

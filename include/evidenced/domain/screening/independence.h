@@ -17,6 +17,15 @@ struct evd_past_access evd_access_of(const struct evd_membership *member);
 /** Stores what the member could read up to `now`. Call it before a change to their roles or their blinding. */
 void evd_access_record(struct evd_membership *member, evd_stamp now, struct evd_arena *arena);
 
+/** Ends blinding by role for this member at `now`. Does nothing if it has ended. */
+void evd_member_make_strict(struct evd_membership *member, evd_stamp now, struct evd_arena *arena);
+
+/**
+ * Ends blinding by role for this member as of the store's activation, whose time is not stored. Instead, work and
+ * messages say whether they came after it. That needs no clock, so it also holds in a dump on another server.
+ */
+void evd_member_activate_strict(struct evd_membership *member, struct evd_arena *arena);
+
 /* Stands for a stamp from before the history of steps was stored. It is less than any real one. */
 enum { EVD_NOT_RECORDED = 1 };
 
@@ -30,8 +39,7 @@ struct evd_step_history evd_step_history_of(const struct evd_study *study, evd_u
 void evd_step_history_store(struct evd_study *study, const struct evd_step_history *step, struct evd_arena *arena);
 
 /** Call it before a vote or version is added to the study's summary. `scope` is its profile or form. */
-void evd_step_note_work(struct evd_study *study, evd_uuid scope, evd_uuid author, evd_stamp now,
-                        struct evd_arena *arena);
+void evd_step_note_work(struct evd_study *study, evd_uuid scope, struct evd_work_start start, struct evd_arena *arena);
 
 /** Call it before the duplicate's work is added to the primary's summary. */
 void evd_steps_merge(struct evd_study *primary, const struct evd_study *duplicate, struct evd_arena *arena);

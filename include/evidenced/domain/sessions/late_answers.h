@@ -58,6 +58,7 @@ enum evd_source_kind { EVD_SOURCE_IS_VERSION, EVD_SOURCE_IS_MESSAGE };
 struct evd_late_source {
     enum evd_source_kind kind;
     evd_stamp written;
+    bool is_strict; /* as in its record */
     bool was_handed_in, was_settled;
 };
 

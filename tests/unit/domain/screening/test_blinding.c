@@ -66,6 +66,7 @@ END_TEST
  *   a, b  Ada or Ben saves        s  the project becomes strict     ?  Ada asks to see everything
  *   r     she is made a plain reviewer                              c  or a plain reconciler
  *   m     a duplicate on which Ben saved first of all is merged in  /  this study is split off another
+ *   !     the store is activated
  */
 static enum evd_exposure_class class_after(const char *events) {
     static struct evd_disclosed_work everything;
@@ -74,10 +75,14 @@ static enum evd_exposure_class class_after(const char *events) {
     struct evd_canonical_summary summary = {.forms = {&entry, 1}};
     struct evd_study study = {0}, duplicate = {.summary = &summary};
     evd_stamp now = 10;
-    evd_step_note_work(&duplicate, form, ben, now++, &arena);
+    bool is_activated = false;
+    evd_step_note_work(&duplicate, form, (struct evd_work_start){.author = ben, .at = now++}, &arena);
     for (const char *event = events; *event != '\0'; event++, now++) {
         if (strchr("src", *event) != NULL) evd_access_record(&member, now, &arena);
-        if (*event == 'a' || *event == 'b') evd_step_note_work(&study, form, *event == 'a' ? ada : ben, now, &arena);
+        const struct evd_work_start start = {.author = *event == 'a' ? ada : ben, .at = now, .is_strict = is_activated};
+        if (*event == 'a' || *event == 'b') evd_step_note_work(&study, form, start, &arena);
+        is_activated |= *event == '!';
+        if (is_activated) evd_member_activate_strict(&member, &arena);
         if (*event == 'r' || *event == 'c') set_roles(&member, *event == 'r' ? "r" : "c");
         if (*event == 's') member.is_strict = true;
         if (*event == 'm') evd_steps_merge(&study, &duplicate, &arena);
@@ -90,9 +95,11 @@ static enum evd_exposure_class class_after(const char *events) {
 }
 
 START_TEST(a_class_follows_from_what_was_readable_while_there_was_work_to_read) {
-    static const char *const independent[] = {"", "a", "?", "sb", "rb", "arb", "asb", "?rb", "scrb", "srb/"};
-    static const char *const unknown[] = {"b", "ab", "br", "bs", "bsb", "sbcr", "sbm", "sb/", "asbm"};
-    static const char *const informed[] = {"b?", "s?b", "sb?r"};
+    static const char *const independent[] = {"",    "a",    "?",    "sb", "rb",  "arb", "asb",
+                                              "?rb", "scrb", "srb/", "!b", "a!b", "!br", "r!b"};
+    static const char *const unknown[] = {"b",    "ab", "br",  "bs",  "bsb", "sbcr", "sbm", "sb/",
+                                          "asbm", "b!", "b!b", "b!r", "br!", "bs!",  "!bcr"};
+    static const char *const informed[] = {"b?", "s?b", "sb?r", "!b?"};
     evd_arena_init(&arena, EVD_MIB);
     for (size_t i = 0; i < EVD_COUNT_OF(independent); i++)
         ck_assert_msg(class_after(independent[i]) == EVD_EXPOSURE_INDEPENDENT, "%s", independent[i]);

@@ -10,7 +10,7 @@ START_TEST(a_source_that_was_ever_visible_leaves_late_answers_unknown) {
     static const struct {
         evd_stamp others, open_answers; /* until when she could read that */
         struct evd_late_source source;
-        bool has_asked;
+        bool has_asked, read_by_role;
         enum evd_exposure_class expected;
     } table[] = {
         {.others = AFTER, .expected = EVD_EXPOSURE_INDEPENDENT},
@@ -20,13 +20,17 @@ START_TEST(a_source_that_was_ever_visible_leaves_late_answers_unknown) {
         {.others = AFTER, .open_answers = BEFORE, .expected = EVD_EXPOSURE_INDEPENDENT},
         {.others = AFTER, .has_asked = true, .expected = EVD_EXPOSURE_INFORMED},
         {.others = BEFORE, .source.was_handed_in = true, .has_asked = true, .expected = EVD_EXPOSURE_INDEPENDENT},
+        {.others = UINT64_MAX, .read_by_role = true, .expected = EVD_EXPOSURE_UNKNOWN},
+        {.others = UINT64_MAX, .read_by_role = true, .source.is_strict = true, .expected = EVD_EXPOSURE_INDEPENDENT},
         {.source = {.kind = EVD_SOURCE_IS_MESSAGE, .was_handed_in = true}, .expected = EVD_EXPOSURE_UNKNOWN},
         {.source = {.kind = EVD_SOURCE_IS_MESSAGE, .was_settled = true}, .expected = EVD_EXPOSURE_INDEPENDENT},
     };
     const struct evd_study study = {0};
     struct evd_disclosed_work work = {.form = form};
     for (size_t i = 0; i < EVD_COUNT_OF(table); i++) {
-        struct evd_past_access access = {.others = table[i].others, .open_answers = table[i].open_answers};
+        struct evd_past_access access = {.others = table[i].others,
+                                         .open_answers = table[i].open_answers,
+                                         .read_answers_by_role = table[i].read_by_role};
         const struct evd_membership author = {
             .is_strict = true, .past_access = &access, .disclosed = {&work, table[i].has_asked}};
         struct evd_late_source source = table[i].source;
