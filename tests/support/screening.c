@@ -1,5 +1,6 @@
 #include "screening.h"
 
+#include "behind.h"
 #include "calls.h"
 #include "extraction.h"
 #include "imports.h"
