@@ -7,13 +7,15 @@ extern const struct evd_command evd_command_apply_import_batch;
 #define PAPER(journal)                                                                                                 \
     "title,authors,year,volume,pages,journal\nEarly walking after hip surgery,Okafor N,2015,4,10-19," journal "\n"
 
+enum { FURNISHED = 2 }; /* studies, which a batch added */
+
 static struct house house;
 static struct imports imports;
 static unsigned next_id = 100;
 
 static void begin(void) {
     house_open(&house, 0);
-    house_furnish(&house, 1, 2);
+    house_furnish(&house, 1, FURNISHED);
     imports_open(&imports, &house);
     (void)imports_begin(&imports, next_id++, &(struct import_file){.content = PAPER("Gait Research")});
     imports_run(&imports);
@@ -22,7 +24,7 @@ static void begin(void) {
 static void end(size_t imported_studies) {
     imports_run(&imports);
     ck_assert_uint_eq(imports.stuck, 0);
-    ck_assert_uint_eq(behind_count(&house, EVD_INDEX_studies, NULL, 0), 2 + imported_studies);
+    ck_assert_uint_eq(behind_count(&house, EVD_INDEX_studies, NULL, 0), FURNISHED + imported_studies);
     imports_expect_sound(&imports);
     imports_close(&imports);
     house_close(&house);
@@ -79,12 +81,12 @@ START_TEST(cancelling_the_search_keeps_the_import_unsearched) {
     begin();
     evd_uuid import = import_and_search(PAPER("Gait Res"));
     ck_assert(imports_step_until(&imports, &evd_command_apply_import_batch));
-    expect_count(2, true);
+    expect_count(2 + FURNISHED, true);
     struct evd_ids ids = {.project = house.project, .operation = search_of(import)};
     struct reply reply = ask_ok(&house, &evd_command_cancel_operation, ids, house.admin, command_id(next_id++), NULL);
     reply_done(&reply);
     imports_run(&imports);
-    expect_count(2, false);
+    expect_count(2 + FURNISHED, false);
     end(2);
 }
 END_TEST
@@ -97,7 +99,7 @@ START_TEST(unsearched_imports_are_counted_beyond_one_page) {
         imports_run(&imports);
         free(csv);
     }
-    expect_count(EVD_LIMIT_PAGE_DEFAULT + 1, false);
+    expect_count(EVD_LIMIT_PAGE_DEFAULT + 1 + FURNISHED, false);
     end(EVD_LIMIT_PAGE_DEFAULT + 1);
 }
 END_TEST

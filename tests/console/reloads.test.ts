@@ -26,7 +26,7 @@ story('a new project has all its stages and its reviewer', async () => {
 story('the file that arrived is deduplicated, and the other is named', async () => {
   const review = await Review.create(daemon),
     files = { 'embase.csv': paperIn('Gait Res'), 'central.csv': 'title\nZinc for colds\n' };
-  await importCsv(review, paperIn('Gait Research'));
+  await importCsv(review, paperIn('Gait Research'), '?findDuplicates=false');
   const page = await open(review.admin, `/projects/${review.project}/duplicates`);
   await sees(page, '1 imported study has not been searched for duplicates');
   await visit(page, 'Import');

@@ -32,8 +32,12 @@ const fileInput = (page: Page) => page.locator('[type=file]');
 
 async function importedTwice(): Promise<Situation> {
   const review = await Review.create(daemon);
-  await importCsv(review, 'title\nEarly walking after hip surgery part 1\n', '?source=A');
-  await importCsv(review, 'title,year\nEarly walking after hip surgery part 1,2015\n', '?source=B');
+  await importCsv(review, 'title\nEarly walking after hip surgery part 1\n', '?source=A&findDuplicates=false');
+  await importCsv(
+    review,
+    'title,year\nEarly walking after hip surgery part 1,2015\n',
+    '?source=B&findDuplicates=false',
+  );
   return { review };
 }
 

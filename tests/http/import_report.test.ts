@@ -7,6 +7,7 @@ import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { Review } from './support/review.js';
+import { OPPOSED } from './support/revman.js';
 import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
 
@@ -139,20 +140,6 @@ test('a ratio of means is not shown as an SMD', () => {
     /Ratio of means +0\.63/,
   );
 });
-
-const scorePlot = (name: string, at: number, favoursRight = false) => {
-  const [left, right] = favoursRight ? ['Placebo', 'Drug'] : ['Drug', 'Placebo'];
-  const row = (id: string) =>
-    `<CONT_DATA STUDY_ID="${id}" MEAN_1="6" SD_1="4" TOTAL_1="50" MEAN_2="8" SD_2="4" TOTAL_2="50"/>`;
-  return `<CONT_OUTCOME NO="${at}" EFFECT_MEASURE="MD" TOTALS="YES"><NAME>${name}</NAME>
-    <GROUP_LABEL_1>Drug</GROUP_LABEL_1><GROUP_LABEL_2>Placebo</GROUP_LABEL_2>
-    <GRAPH_LABEL_1>Favours ${left}</GRAPH_LABEL_1><GRAPH_LABEL_2>Favours ${right}</GRAPH_LABEL_2>
-    ${row('a')}${row('b')}</CONT_OUTCOME>`;
-};
-const OPPOSED = `<COCHRANE_REVIEW><STUDIES_AND_REFERENCES><STUDIES><INCLUDED_STUDIES>
-  <STUDY ID="a" NAME="Lund 2020"/><STUDY ID="b" NAME="Berg 2019"/></INCLUDED_STUDIES></STUDIES></STUDIES_AND_REFERENCES>
-  <ANALYSES_AND_DATA><COMPARISON NO="1">${scorePlot('VAS early', 1)}${scorePlot('VAS late', 2, true)}</COMPARISON>
-  </ANALYSES_AND_DATA></COCHRANE_REVIEW>`;
 
 test('a doubt that changes no number leaves only its own analysis unconfirmed, until a person confirms it', async () => {
   const late = (await preview(OPPOSED)).questions.find(({ id }: any) => id.includes('VAS late')).id;

@@ -68,7 +68,8 @@ static double run_search(struct search *search, char *csv) {
     (void)snprintf(search->project.project, BENCH_TEXT_BYTES, "%s", text_in(project, "id"));
     json_decref(project);
     free(response);
-    (void)snprintf(path, sizeof path, "/v1/projects/%s/imports?map=ID%%3DcustomId", search->project.project);
+    (void)snprintf(path, sizeof path, "/v1/projects/%s/imports?map=ID%%3DcustomId&findDuplicates=false",
+                   search->project.project);
     bench_http_send_file(search->process, path, evd_text_from(csv), &response);
     finish(search, json_loads(response, 0, NULL));
     free(response);

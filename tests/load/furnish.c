@@ -151,7 +151,7 @@ void bench_furnish_imported(struct bench_process *process, unsigned rows, struct
     char path[BENCH_PATH_BYTES], *csv = bench_import_csv(rows), *response;
     const struct bench_asker http = bench_http_asker(process);
     bench_furnish(&http, ret_project);
-    (void)snprintf(path, sizeof path, "/v1/projects/%s/imports", ret_project->project);
+    (void)snprintf(path, sizeof path, "/v1/projects/%s/imports?findDuplicates=false", ret_project->project);
     bench_http_send_file(process, path, evd_text_from(csv), &response);
     free(bench_await_operation(http, ret_project->project, response));
     free(csv);

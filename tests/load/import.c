@@ -80,7 +80,8 @@ struct bench_importer *bench_importer_new(struct bench_process *process, const s
     struct bench_importer *importer = bench_alloc(sizeof *importer);
     *importer = (struct bench_importer){.process = process, .next_row = FIRST_ROW};
     importer->csv = bench_alloc((size_t)ROW_BYTES * (BENCH_IMPORT_ROWS + 1));
-    (void)snprintf(importer->path, sizeof importer->path, "/v1/projects/%s/imports", project->project);
+    (void)snprintf(importer->path, sizeof importer->path, "/v1/projects/%s/imports?findDuplicates=false",
+                   project->project);
     return importer;
 }
 

@@ -32,7 +32,7 @@ static void *run_import(void *self) {
     struct bench_asker http = bench_http_asker(import->process);
     char path[BENCH_PATH_BYTES], expected[40], *response;
     int64_t begun_ns = bench_now_ns();
-    (void)snprintf(path, sizeof path, "/v1/projects/%s/imports", import->project.project);
+    (void)snprintf(path, sizeof path, "/v1/projects/%s/imports?findDuplicates=false", import->project.project);
     bench_http_send_file(import->process, path, import->csv, &response);
     response = bench_await_operation(http, import->project.project, response);
     import->row_us = (double)(bench_now_ns() - begun_ns) / 1000 / import->rows;

@@ -18,7 +18,7 @@ static const struct {
     {&evd_command_create_project, 0, "{'name':'Duplicates'}"},
     {&evd_command_add_studies, 0, "{'studies':[" TWINS("Walking") "," TWINS("Swimming") "]}"},
     {&evd_command_find_duplicates, 8, "{}"},
-    {&evd_command_count_duplicates, 6, NULL},
+    {&evd_command_count_duplicates, 7, NULL},
     {&evd_command_list_doubtful_merges, 5, NULL},
     {&evd_command_approve_merge, 7, "{'mergeId':$studyId}"},
     {&evd_command_list_duplicates, 3, NULL},

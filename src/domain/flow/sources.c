@@ -44,6 +44,7 @@ struct evd_source_import evd_source_import_of(const struct evd_operation *import
                                       .type = source == NULL || source->type.value == 0 ? evd_name_of(EVD_FROM_DATABASE)
                                                                                         : source->type,
                                       .requested_at = past.requested_at,
+                                      .further_records = past.matched + (past.skip_refused ? past.refused : 0),
                                       .digest = past.report == NULL ? evd_uuid_nil() : past.report->file_digest,
                                       .is_refused = import != NULL && import->status.value == EVD_OPERATION_REFUSED,
                                       .is_named = evd_text_trim(name).size_bytes > 0,

@@ -131,7 +131,7 @@ story('the lead answers what a table of results leaves open, and moves it in', a
   await sees(card(page, 'Falls').last(), 'Unconfirmed');
 });
 
-story('a doubt is asked before it is assumed, and the tool is not named as a database', async () => {
+story('a doubt stops a load, and the tool is not named as a database', async () => {
   const review = await Review.create(daemon),
     ada = await review.member('reviewer');
   await review.addForm({ target: 1 }, QUESTIONS);
@@ -150,15 +150,14 @@ story('a doubt is asked before it is assumed, and the tool is not named as a dat
   await sees(page, 'Are “Falls” and “Falls.” one outcome?');
   await audit(page, 'sheet-doubts');
   await click(page, 'Check the file');
-  await click(page, 'Import 2 records and continue');
-  await sees(page, 'Assumed: Two outcomes');
-  assert.match(textOf(await manuscriptOf(review)), /name the source/);
+  await page.getByRole('alert').waitFor();
+  assert.equal(await page.getByRole('button', { name: /^Import 2 records/ }).count(), 0);
 
   await page.getByRole('radio', { name: /^One outcome/ }).check();
-  await page.getByText('Assumed:').waitFor({ state: 'detached' });
   await click(page, 'Check the file');
+  await click(page, 'Import 2 records and continue');
   await sees(page, 'Load the work on 2 studies');
-  assert.equal(await page.getByText('Assumed:').count(), 0);
+  assert.match(textOf(await manuscriptOf(review)), /name the source/);
 });
 
 story('results that the form does not take are left out if the lead says so', async () => {

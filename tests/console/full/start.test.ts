@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { Caller } from '../../http/support/caller.js';
+import { OPPOSED } from '../../http/support/revman.js';
 import { pooled } from '../analyses.js';
 import { attach, audit, card, click, MARKUP, reloadDuring, sees, visit, saveStage, visitStage } from '../browser.js';
 import { giveReason } from '../reasons.js';
@@ -61,32 +62,44 @@ Berg 2019,Depression,BDI,Dance,Usual care,50,15,10,50,20,10
 Vik 2018,Depression,HADS,${MARKUP},Usual care,50,7,4,50,9,4
 `;
 
-story('arms are grouped and a column is named beside the plot, and a doubt is confirmed later', async () => {
-  const { page } = await startPage();
-  await attach(page, 'mood.csv', SCALES);
-  await page.getByRole('radio', { name: 'Lower is better' }).check();
-  await audit(page, 'start-doubts');
-  const arms = page.getByRole('combobox', { name: /^Under which name is (?!.*Usual care)/ });
-  for (let at = 0; at < 3; at++) {
-    await arms.nth(at).fill('Exercise');
-    await arms.nth(at).press('Tab');
-  }
-  const depression = card(page, 'Depression');
-  await sees(depression, /Exercise is compared with Usual care\. Mean difference.* from 3 studies\.$/);
-  await page.getByRole('radio', { name: /Keep them apart/ }).check();
-  await sees(depression, 'HADS (2) · BDI (1)');
-  await setSlot(page, 'X', 'Unit or scale');
-  // Each study's d is −0.5, and Hedges' factor for 98 degrees of freedom is 0.9923.
-  await sees(depression, /SMD \(Hedges' g\): −0\.50 \(−0\.73 to −0\.27\), from 3 studies\.$/);
-  await sees(page, '0 of 1 confirmed.');
-  await audit(page, 'start-grouped');
+story(
+  'arms are grouped and a column is named beside the plot, and nothing is created while a doubt is open',
+  async () => {
+    const { page } = await startPage();
+    await attach(page, 'mood.csv', SCALES);
+    await page.getByRole('radio', { name: 'Lower is better' }).check();
+    await audit(page, 'start-doubts');
+    const arms = page.getByRole('combobox', { name: /^Under which name is (?!.*Usual care)/ });
+    for (let at = 0; at < 3; at++) {
+      await arms.nth(at).fill('Exercise');
+      await arms.nth(at).press('Tab');
+    }
+    const depression = card(page, 'Depression');
+    await sees(depression, /Exercise is compared with Usual care\. Mean difference.* from 3 studies\.$/);
+    await page.getByRole('radio', { name: /Keep them apart/ }).check();
+    await sees(depression, 'HADS (2) · BDI (1)');
+    await setSlot(page, 'X', 'Unit or scale');
+    // Each study's d is −0.5, and Hedges' factor for 98 degrees of freedom is 0.9923.
+    await sees(depression, /SMD \(Hedges' g\): −0\.50 \(−0\.73 to −0\.27\), from 3 studies\.$/);
+    await sees(page, '0 of 1 confirmed.');
+    await audit(page, 'start-grouped');
 
+    assert.ok(await page.getByRole('button', { name: 'Create project' }).isDisabled());
+    await click(page, 'Confirm');
+    await click(page, 'Create project');
+    await sees(page, 'Favours Exercise');
+  },
+);
+
+story('a doubt that changes no number is confirmed later', async () => {
+  const { page } = await startPage();
+  await attach(page, 'opposed.rm5', OPPOSED);
   await click(page, 'Create project');
   await sees(page, 'Nobody has confirmed how the imported file was read.');
-  assert.equal(await page.getByText('Favours Exercise').count(), 0);
+  assert.equal(await page.getByText('Favours Drug').count(), 0);
   await audit(page, 'start-unconfirmed');
   await click(page, 'Confirm');
-  await sees(page, 'Favours Exercise');
+  await sees(page, 'Favours Drug');
   await click(page, 'Import report');
   await sees(card(page, 'Doubts'), 'Confirmed by Ada');
   await audit(page, 'import-report-doubts');
@@ -165,6 +178,7 @@ story('after a correction of imported data, the next page says that the study mu
   const answers = JSON.stringify([
     { id: 'control', value: 'Usual care' },
     { id: 'direction', value: 'lower' },
+    { id: 'differences', value: 'describe' },
   ]);
   const file = { text: DEATHS, headers: { 'Content-Type': 'text/csv' } };
   const { id } = (await lead.ask('POST', `/v1/project-imports?answers=${encodeURIComponent(answers)}`, file)).json;

@@ -90,3 +90,19 @@ export async function importFile(daemon: Daemon, text: string | Uint8Array, answ
 /** To four digits. */
 export const estimatesOf = (results: Schemas['AnalysisResult'][]) =>
   results.map(({ pooled }) => Number(Number(pooled!.estimate).toFixed(4)));
+
+const scorePlot = (name: string, at: number, favoursRight = false) => {
+  const [left, right] = favoursRight ? ['Placebo', 'Drug'] : ['Drug', 'Placebo'];
+  const row = (id: string) =>
+    `<CONT_DATA STUDY_ID="${id}" MEAN_1="6" SD_1="4" TOTAL_1="50" MEAN_2="8" SD_2="4" TOTAL_2="50"/>`;
+  return `<CONT_OUTCOME NO="${at}" EFFECT_MEASURE="MD" TOTALS="YES"><NAME>${name}</NAME>
+    <GROUP_LABEL_1>Drug</GROUP_LABEL_1><GROUP_LABEL_2>Placebo</GROUP_LABEL_2>
+    <GRAPH_LABEL_1>Favours ${left}</GRAPH_LABEL_1><GRAPH_LABEL_2>Favours ${right}</GRAPH_LABEL_2>
+    ${row('a')}${row('b')}</CONT_OUTCOME>`;
+};
+
+/** Two plots give one scale opposite directions, which is a doubt about each. */
+export const OPPOSED = `<COCHRANE_REVIEW><STUDIES_AND_REFERENCES><STUDIES><INCLUDED_STUDIES>
+  <STUDY ID="a" NAME="Lund 2020"/><STUDY ID="b" NAME="Berg 2019"/></INCLUDED_STUDIES></STUDIES></STUDIES_AND_REFERENCES>
+  <ANALYSES_AND_DATA><COMPARISON NO="1">${scorePlot('VAS early', 1)}${scorePlot('VAS late', 2, true)}</COMPARISON>
+  </ANALYSES_AND_DATA></COCHRANE_REVIEW>`;

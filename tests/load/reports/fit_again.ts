@@ -22,6 +22,7 @@ export async function importCorrelatedReview(daemon: Daemon) {
   const lead = new Client(daemon);
   const answers = JSON.stringify([
     { id: 'repeats', value: 'effects' },
+    { id: 'scales', value: 'MD' },
     { id: 'direction:Pain', value: 'lower' },
   ]);
   const query = new URLSearchParams({ fileName: 'results.csv', answers });

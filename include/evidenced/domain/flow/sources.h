@@ -16,8 +16,9 @@ struct evd_source_import {
     struct evd_text name; /* as the flow prints it */
     struct evd_name type; /* a source_type */
     int64_t requested_at;
-    evd_uuid digest;  /* of its file; nil: unknown */
-    evd_uuid repeats; /* the import of the same file and source that counts in its place; nil: none */
+    int64_t further_records; /* that the flow counts for it as a search, besides the studies that it added */
+    evd_uuid digest;         /* of its file; nil: unknown */
+    evd_uuid repeats;        /* the import of the same file and source that counts in its place; nil: none */
     bool is_named, is_search;
     bool counts_once;      /* see repeated_files.h */
     bool is_refused;       /* by now, whatever the time that was asked for */

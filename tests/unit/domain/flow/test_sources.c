@@ -1,6 +1,7 @@
 #include "../../../support/test.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/domain/flow/repeated_files.h"
 #include "evidenced/domain/flow/sources.h"
 
 static struct evd_operation undo_of(uint8_t id, enum evd_operation_status status, int64_t from_ms, int64_t to_ms) {
@@ -90,7 +91,42 @@ START_TEST(the_record_that_added_a_study_counts_if_no_search_found_it) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: sources of a study", an_import_is_a_search_until_its_undo_begins,
+static struct evd_source_import search_of(uint8_t id, uint8_t file, const char *name) {
+    return (struct evd_source_import){
+        .id = {{id}}, .digest = {{file}}, .name = evd_text_from(name), .is_search = true, .counts_once = true};
+}
+
+START_TEST(a_file_counts_once_for_each_source) {
+    struct evd_source_import imports[] = {
+        search_of(1, 7, "Embase"), search_of(2, 7, "EMBASE "), search_of(3, 7, "Medline"), search_of(4, 8, "Embase"),
+        search_of(5, 7, "Embase"), search_of(6, 7, "Embase"),  search_of(7, 0, "Embase"),  search_of(8, 0, "Embase")};
+    imports[4].type = evd_name_of(EVD_FROM_REGISTER);
+    imports[5].counts_once = false;
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    evd_source_imports_mark_repeats(imports, EVD_COUNT_OF(imports), &arena);
+    for (size_t i = 0; i < EVD_COUNT_OF(imports); i++)
+        ck_assert_msg(imports[i].is_search == (i != 1), "import %zu", i);
+    ck_assert(evd_uuid_equal(imports[1].repeats, imports[0].id));
+
+    evd_source_imports_foresee_undo(imports, EVD_COUNT_OF(imports), imports[0].id);
+    ck_assert(!imports[0].is_search && imports[1].is_search);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(an_old_import_counts_once_only_from_its_stored_time) {
+    const struct evd_operation old = {0}, recent = {.counts_file_once = true};
+    const struct evd_import_source marked = {.counts_once_since = 20};
+    ck_assert(!evd_import_counts_once(&old, NULL, INT64_MAX));
+    ck_assert(!evd_import_counts_once(&old, &marked, 19));
+    ck_assert(evd_import_counts_once(&old, &marked, 20));
+    ck_assert(evd_import_counts_once(&recent, NULL, 0));
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: sources of a study", a_file_counts_once_for_each_source,
+              an_old_import_counts_once_only_from_its_stored_time, an_import_is_a_search_until_its_undo_begins,
               an_import_is_undone_while_an_undo_runs_and_after_one_has_succeeded,
               a_rolled_back_import_lists_what_it_kept_itself,
               the_record_that_added_a_study_counts_if_no_search_found_it)

@@ -6,7 +6,7 @@
 #define IMPORT(end, ...)                                                                                               \
     { .kind.value = EVD_OPERATION_IMPORT, .status.value = EVD_OPERATION_##end, __VA_ARGS__ }
 
-START_TEST(a_second_import_that_ended_after_the_search_began_is_a_finding) {
+START_TEST(an_import_that_ended_after_the_search_began_is_a_finding) {
     static const struct evd_operation search = {.kind.value = EVD_OPERATION_DUPLICATE_SEARCH,
                                                 .status.value = EVD_OPERATION_SUCCEEDED,
                                                 .requested_at = 20,
@@ -28,7 +28,7 @@ START_TEST(a_second_import_that_ended_after_the_search_began_is_a_finding) {
         struct evd_unsearched unsearched = {0};
         evd_unsearched_add(&unsearched, &search);
         evd_unsearched_add(&unsearched, &rows[i].import);
-        ck_assert(!evd_unsearched_is_finding(&unsearched));
+        ck_assert(evd_unsearched_is_finding(&unsearched) == (rows[i].studies > 0));
         evd_unsearched_add(&unsearched, &searched);
         ck_assert_msg(unsearched.study_count == rows[i].studies, "row %zu", i);
         ck_assert(evd_unsearched_is_finding(&unsearched) == (rows[i].studies > 0));
@@ -36,4 +36,13 @@ START_TEST(a_second_import_that_ended_after_the_search_began_is_a_finding) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: unsearched imports", a_second_import_that_ended_after_the_search_began_is_a_finding)
+START_TEST(the_only_study_has_no_duplicate) {
+    static const struct evd_operation single = IMPORT(SUCCEEDED, .added = 1, .finished_at = 10);
+    struct evd_unsearched unsearched = {0};
+    evd_unsearched_add(&unsearched, &single);
+    ck_assert(!evd_unsearched_is_finding(&unsearched));
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: unsearched imports", an_import_that_ended_after_the_search_began_is_a_finding,
+              the_only_study_has_no_duplicate)

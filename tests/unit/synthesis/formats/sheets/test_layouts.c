@@ -307,7 +307,7 @@ START_TEST(weight_and_rate_can_name_an_outcome) {
     expect("Study,Arm,Heart rate mean,Heart rate SD,Heart rate N\nEk 2019,Yoga,61,6,40\nEk 2019,Control,65,7,41", LOWER,
            "Heart rate meanSd Yoga n=40 61 6;");
     expect("Study,Weight MD,Weight SE,Waist MD,Waist SE\nEk 2019,-2,1,-3,1", "direction:Waist=lower",
-           "Weight estimate MD\ndoubt direction:Weight\n!? ");
+           "Weight estimate MD\n? direction:Weight");
     expect(COUNTS ",Weight\nEk 2019,5,50,9,50,100", LOWER, "Unnamed outcome events\nWeight=100");
 }
 END_TEST

@@ -54,15 +54,15 @@ static void expect_all(const char *(*print)(const char *, const char *, struct e
 START_TEST(a_differing_column_is_doubted_under_any_heading) {
     static const struct example examples[] = {
         {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,p", LOWER, ""},
-        {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,q", LOWER, "column:6=characteristic"},
-        {COUNTS ",Zq\nA,1,9,2,9,\nB,1,9,3,9,x", LOWER, "column:6=characteristic"},
+        {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,q", LOWER, "differences=describe"},
+        {COUNTS ",Zq\nA,1,9,2,9,\nB,1,9,3,9,x", LOWER, "differences=describe"},
         {COUNTS ",,Zq\nA,1,9,2,9,p,1\nB,1,9,3,9,q,1", LOWER, "column:6=ignore"},
-        {COUNTS ",Zq\nA,1,9,2,9,1\nB,1,9,3,9,1\nC,2,9,3,9,-1", LOWER, "column:6=characteristic"},
+        {COUNTS ",Zq\nA,1,9,2,9,1\nB,1,9,3,9,1\nC,2,9,3,9,-1", LOWER, "differences=describe"},
         {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,q", LOWER "|column:Zq=characteristic", ""},
         {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,q", LOWER "|differences=describe", ""},
         {COUNTS
          ",Zq\nA,1,9,2,9,1\nB,1,9,3,9,1\nC,2,9,3,9,2\nD,1,8,2,9,2\nE,1,7,2,9,3\nF,1,6,2,9,4\nG,1,5,2,9,5\nH,1,4,2,9,5",
-         LOWER, "column:6=characteristic"},
+         LOWER, "differences=describe"},
         /* Measurements describe a study, and a column that differs only between outcomes changes no plot. */
         {COUNTS ",Zq\nA,1,9,2,9,41.5\nB,1,9,3,9,38\nC,2,9,3,9,52", LOWER, ""},
         {COUNTS ",Outcome,Zq\nA,1,9,2,9,Falls,p\nB,1,9,3,9,Falls,p\nA,2,9,3,9,Death,q", LOWER, ""},
@@ -90,13 +90,10 @@ END_TEST
     COUNTS ",Notes,Town,Funder,Zq,Zr,Zs\nA,1,9,5,9,n1,t1,f1,p,u,s1\nB,2,9,6,9,n2,t2,f2,p,v,s2\n"                       \
            "C,7,9,2,9,n3,t3,f3,q,u,s3\nD,8,9,3,9,n4,t4,f4,q,v,s4"
 
-START_TEST(columns_are_ranked_by_their_values_and_each_is_asked_about) {
+START_TEST(columns_are_ranked_by_their_values_and_asked_about_once) {
     static const struct example examples[] = {
-        {WIDE, LOWER,
-         "column:6=characteristic column:7=characteristic column:8=characteristic column:9=characteristic "
-         "column:10=characteristic column:11=characteristic"},
-        {WIDE, LOWER "|column:9=characteristic|column:7=ignore|column:8=ignore",
-         "column:6=characteristic column:10=characteristic column:11=characteristic"},
+        {WIDE, LOWER, "differences=describe"},
+        {WIDE, LOWER "|column:9=characteristic|column:7=ignore|column:8=ignore", "differences=describe"},
         {WIDE, LOWER "|differences=describe", ""},
     };
     EXPECT_ALL(doubts_of, examples);
@@ -499,7 +496,7 @@ START_TEST(every_cell_is_used_kept_or_listed) {
 END_TEST
 
 EVD_TEST_MAIN("formats: the meaning of rows", a_differing_column_is_doubted_under_any_heading,
-              columns_are_ranked_by_their_values_and_each_is_asked_about, a_spread_is_what_its_cell_or_its_row_calls_it,
+              columns_are_ranked_by_their_values_and_asked_about_once, a_spread_is_what_its_cell_or_its_row_calls_it,
               a_person_can_make_any_column_a_time_an_outcome_or_an_exclusion,
               outcomes_that_differ_in_punctuation_are_one_if_a_person_says_so,
               a_lone_se_is_proposed_for_the_estimate_before_it, two_knees_of_one_experiment_are_not_combined_unasked,
