@@ -7,7 +7,7 @@ import { nameOf, operationsOf, type Document, type Operation, type Response } fr
 
 const PROBLEM_TYPE = 'application/problem+json';
 
-/** The 409 response without the outcomes that only `Prefer: refusal-as-problem` adds. */
+/** The 409 response of a read, without the outcomes that only `Prefer: refusal-as-problem` adds. */
 function ownConflicts({ components }: Document, operation: Operation): Response {
   const shared = components.responses[nameOf(operation.responses['409'].$ref!)];
   const isOwn = (name: string) => operation['x-outcomes']!.includes(name) || !operation['x-refusals']!.includes(name);
@@ -18,7 +18,7 @@ function ownConflicts({ components }: Document, operation: Operation): Response 
 const [exact, out] = process.argv.slice(2);
 const document: Document = yaml.parse(readFileSync(exact, 'utf8'));
 for (const operation of operationsOf(document))
-  if (operation['x-refusals'] !== undefined) operation.responses['409'] = ownConflicts(document, operation);
+  if (operation.operationId === 'getOperation') operation.responses['409'] = ownConflicts(document, operation);
 
 // It is true only during an upgrade from an incompatible release, and the client then retries by itself.
 document.components.schemas['Refused'].properties!['retryable'].const = false;

@@ -341,8 +341,8 @@ function headerParameters() {
   made.Prefer = {
     name: 'Prefer', in: 'header', schema: { type: 'string' },
     description: `\`wait=N\`: wait up to N seconds (at most ${tables.limits.waitSeconds}) for the operation to finish. `
-      + '`refusal-as-problem`: if it ends as `refused`, respond with a 409 problem instead of 200. Other preferences are ignored.',
-    example: 'wait=10, refusal-as-problem',
+      + 'If it ends as `refused`, a command responds with a 409 problem. A read does so only with `refusal-as-problem`. Other preferences are ignored.',
+    example: 'wait=10',
   };
 }
 
@@ -639,7 +639,7 @@ function givenBy(name) {
   const commands = tables.commands.filter(command => command.outcomes.includes(name)).map(command => `\`${command.name}\``);
   if (tables.edge.includes(name)) return 'Any route can return this outcome.';
   if (commands.length === tables.commands.length) return 'Any route can return this outcome.';
-  const asRefusal = 'As the refusal of an operation, it is returned to a caller that sends `Prefer: refusal-as-problem`.';
+  const asRefusal = 'As the refusal of an operation, it is returned to a command that awaits it with `Prefer: wait`.';
   const sources = [commands.length > 0 && `Returned by ${commands.join(', ')}.`, operationRefusals.includes(name) && asRefusal];
   return sources.filter(Boolean).join('\n\n') || words('outcomes', name, 'unsent');
 }

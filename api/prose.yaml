@@ -75,7 +75,7 @@ description: |
     `ETag`. A mismatch gets 412 and a missing precondition 428. These requests ignore `Idempotency-Key`.
   - **Long-running commands** return 202 with an operation's `Location`. Poll it at the `Retry-After` interval, or send
     `Prefer: wait=N` with the command or the poll to wait up to N seconds for the result. A retry always names the same operation.
-    An operation that fails is 200 with `status: refused`. With `Prefer: wait=N, refusal-as-problem` it is a 409 problem instead,
+    A poll of a refused operation is 200 with `status: refused`. A command that awaits it gets a 409 problem,
     such as `NotReady`, which is never retryable and has the operation in `operation`.
   - **Large responses** are streamed. If the transfer fails, discard the partial body and retry.
   - **Files** of references are sent as they are: as `application/octet-stream` or under their own media type.
@@ -431,7 +431,7 @@ problemMembers:
   outcome: The error type. Clients should branch on this.
   retryable: Whether the same request may succeed later.
   commandId: The `Idempotency-Key`, where one was sent.
-  operation: "The refused operation, with `Prefer: refusal-as-problem`."
+  operation: "The refused operation, if the command awaited one."
 
 # One entry for each outcome; api/problems/ is made from it. `means` is for the person in front of the screen, `when` and
 # `do` for whoever writes the client. `members` are what the body has beside the common ones, with the needed ones in

@@ -1,6 +1,8 @@
 /*
  * `Prefer: wait=N`. A request that began an operation, or read one, waits without a worker until the operation settles
- * or N seconds pass. The response then has the operation's current status.
+ * or N seconds pass. The response then has the operation's current status. If a command's operation was refused,
+ * the response is that refusal as a 409 problem. A read has succeeded in any case, so it gets the problem only on
+ * request.
  *
  * A look is a read of that status: the GET of the operation's URL, run for the same caller.
  *
@@ -100,13 +102,16 @@ void evd_edge_operation_headers(struct evd_edge_request *request, struct evd_edg
     add_wait_header(request, reply);
 }
 
-/* NULL unless the operation in `view` is refused, and the caller prefers that as a problem. */
+static bool prefers_problem(const struct evd_edge_request *request) {
+    return evd_edge_prefers(request, EVD_TEXT(EVD_REFUSAL_PREFERENCE));
+}
+
+/* NULL unless the operation in `view` is refused. */
 static struct evd_edge_reply *refusal_reply(struct evd_edge_request *request, struct evd_text view) {
-    if (!evd_edge_prefers(request, EVD_TEXT(EVD_REFUSAL_PREFERENCE))) return NULL;
     const struct evd_outcome outcome = evd_refusal_outcome(view, &request->exchange->arena);
     if (outcome.code == EVD_OK) return NULL;
     struct evd_edge_reply *reply = evd_edge_problem(request, &outcome, 0);
-    evd_edge_reply_header(reply, "Preference-Applied", EVD_TEXT(EVD_REFUSAL_PREFERENCE));
+    if (prefers_problem(request)) evd_edge_reply_header(reply, "Preference-Applied", EVD_TEXT(EVD_REFUSAL_PREFERENCE));
     if (request->call.replayed) evd_edge_reply_header(reply, "Idempotency-Replayed", EVD_TEXT("true"));
     return reply;
 }
@@ -125,7 +130,7 @@ static struct evd_edge_reply *view_reply(struct evd_edge_request *request) {
         request->call.receipt = request->look->receipt;
         request->call.progress = request->look->progress;
     }
-    struct evd_edge_reply *reply = refusal_reply(request, request->call.receipt);
+    struct evd_edge_reply *reply = prefers_problem(request) ? refusal_reply(request, request->call.receipt) : NULL;
     if (reply != NULL) return reply;
     reply = evd_edge_call_reply(request);
     add_wait_header(request, reply);

@@ -136,6 +136,20 @@ static void warn_unsealed(struct evd_ctl *ctl, const char *as_of) {
         ctl, "A daemon is not responding, or the store is slow or takes no writes. Run this again before you publish.");
 }
 
+/* A verb then prints the same, whether the operation ended during the first wait or was polled. */
+static void unwrap_operation(struct evd_ctl_answer *answer) {
+    json_t *operation = json_object_get(answer->json, "operation");
+    if (answer->status != 409 || !json_is_object(operation)) return;
+    const size_t size_bytes = json_dumpb(operation, NULL, 0, JSON_COMPACT);
+    if (size_bytes == 0 || size_bytes > answer->body_bytes) return;
+    answer->body_bytes = json_dumpb(operation, answer->body, size_bytes, JSON_COMPACT);
+    answer->body[answer->body_bytes] = '\0';
+    json_incref(operation);
+    json_decref(answer->json);
+    answer->json = operation;
+    answer->status = 200;
+}
+
 enum evd_ctl_exit evd_ctl_ask(struct evd_ctl *ctl, const struct evd_ctl_call *call, struct evd_ctl_answer *ret_answer) {
     enum evd_ctl_exit status = open_wire(ctl);
     if (status != EVD_CTL_DONE) return status;
@@ -144,6 +158,7 @@ enum evd_ctl_exit evd_ctl_ask(struct evd_ctl *ctl, const struct evd_ctl_call *ca
     for (unsigned tries = 0;; tries++) {
         struct evd_ctl_answer answer;
         evd_ctl_wire_ask(ctl->wire, call, &answer);
+        if (call->unwraps_operation) unwrap_operation(&answer);
         struct evd_ctl_verdict verdict = evd_ctl_judge(call, &answer);
         if (verdict.exit == EVD_CTL_DONE) {
             if (call->progress != NULL) evd_ctl_progress_clear(call->progress);

@@ -49,6 +49,7 @@ enum evd_ctl_exit evd_ctl_operation_run(struct evd_ctl *ctl, const struct evd_ct
     evd_ctl_progress_init(&sending, "Sending", call->is_file);
     evd_ctl_progress_init(&working, doing, true);
     first.progress = &sending;
+    first.unwraps_operation = true;
     first.prefer_wait_s = evd_ctl_progress_is_wanted() ? 0 : HOLD_SECONDS;
     enum evd_ctl_exit status = evd_ctl_ask(ctl, &first, &answer);
     if (status != EVD_CTL_DONE) return status;

@@ -43,6 +43,7 @@ struct evd_ctl_call {
     unsigned prefer_wait_s;            /* 0: not */
     int64_t queued_ms;                 /* how long the service holds it before a 423; counts towards --wait */
     bool is_once;                      /* must not be sent again when its answer was lost */
+    bool unwraps_operation;            /* the problem of a refused operation is taken as that operation */
     bool finds_damage;                 /* StoreCorrupt is its finding, not an outage */
     long silence_s;                    /* how long the other side may say nothing; 0: as usual */
     const struct evd_ctl_sink *sink;   /* NULL: memory */

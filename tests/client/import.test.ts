@@ -86,13 +86,13 @@ test('any operation can be run to its end, after which it cannot be cancelled', 
   assert.equal((await client.operations.cancel(review.project, done.operation.id)).outcome, 'AlreadyDecided');
 });
 
-test('a refused operation ends as its problem if the caller prefers that', async () => {
+test('a refused operation ends as its problem', async () => {
   const { review, client } = await setUp();
   const { stage } = await review.addForm();
   await review.addStudies([{ title: 'Unfinished' }]);
   await (await review.member('reviewer')).post(`${review.session()}/save`, review.body({ participants: 1 }));
   const request = { path: { project: review.project, stage }, body: {} };
-  const refused = await client.operations.run('/v1/projects/{project}/stages/{stage}/complete', request, { refusalAsProblem: true });
+  const refused = await client.operations.run('/v1/projects/{project}/stages/{stage}/complete', request);
   assert.ok(refused.outcome === 'NotReady', refused.outcome);
   assert.equal(refused.operation!.result!.blockerCount, 1);
   assert.equal((await client.operations.follow(review.project, refused.operation!.id)).outcome, 'Done');

@@ -16,12 +16,10 @@ const none = <T extends never>(..._: T[]) => {};
 
 export async function released(client: Client) {
   const sent = await client.commands.send('post', COMPLETE, request);
-  none<Added<typeof sent, 'StudyBusy' | 'InUse' | 'Cancelled' | 'ValidationFailed' | 'NotReady'>>();
   if (sent.outcome === 'StageCompleted') return sent.detail;
   const read = await client.reads.get('/v1/projects/{project}/operations/{operation}', { path: { project: '', operation: '' } });
   none<Added<typeof read, 'SizeLimitExceeded' | 'StageCompleted' | 'NotReady'>>();
-  const ended = await client.operations.run(COMPLETE, request);
-  none<Added<typeof ended | AnyProblem, 'NotReady' | 'Cancelled'>>();
+  none<Added<AnyProblem, 'NotReady' | 'Cancelled'>>();
 }
 
 export const isRetryable = (problem: Schemas['Refused']): false => problem.retryable;
@@ -34,7 +32,7 @@ export async function withRefusals(client: Client) {
 }
 `;
 
-test('only a caller that asks for refusals as problems has their outcomes in its types', (context) => {
+test('a plain read of an operation lacks its refusals in its types', (context) => {
   const build = join(dirname(fileURLToPath(import.meta.url)), '../..');
   const folder = mkdtempSync(`${build}/program-`);
   context.after(() => rmSync(folder, { recursive: true }));

@@ -625,8 +625,8 @@ test('a claimed study refuses the cutover as Locked, and its problem is Cancelle
   const { review, external, ada, ben } = await setUp();
   await external.load(['title,dose', 'Study 0,1'], `reviewer=${ada.id}`);
   await body(ben.post(`${review.path}/stages/${review.stage}/studies/${review.studies[0]}/claim`, {}));
-  const headers = { Prefer: 'wait=30, refusal-as-problem' };
-  const { json } = await review.admin.finish(`${review.path}/stages/${external.stage}/adoption`, { headers });
+  const headers = { Prefer: 'wait=30' };
+  const { json } = await review.admin.ask('POST', `${review.path}/stages/${external.stage}/adoption`, { headers });
   assert.deepEqual([json.outcome, json.operation.refusal], ['Cancelled', 'Locked']);
   assert.equal(json.operation.result.adoption.problems[0].studyId, review.studies[0]);
 });

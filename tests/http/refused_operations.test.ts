@@ -1,12 +1,13 @@
-// `Prefer: refusal-as-problem` returns the refusal of an operation as a 409 problem.
+// A command that awaits its operation gets a refusal as a 409 problem.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { newKey } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { Review } from './support/review.js';
 
+const wait = { Prefer: 'wait=30' };
 const headers = { Prefer: 'wait=30, refusal-as-problem' };
-const csv = { ...headers, 'Content-Type': 'text/csv' };
+const csv = { ...wait, 'Content-Type': 'text/csv' };
 
 let daemon: Daemon;
 before(async () => {
@@ -24,18 +25,20 @@ async function unfinished() {
 test('a completion with unfinished work is NotReady, also when it is replayed', async () => {
   const { review, ada, admin, completion } = await unfinished();
   const key = newKey();
-  const first = await admin.finish(completion, { key, body: {}, headers });
+  const first = await admin.ask('POST', completion, { key, body: {}, headers: wait });
   assert.deepEqual([first.status, first.json.outcome, first.json.commandId], [409, 'NotReady', key]);
   assert.deepEqual(first.json.operation.result.blockers, [
     { kind: 'incomplete', studyId: review.studies[0], reviewerId: ada.id },
   ]);
 
-  const again = await admin.finish(completion, { key, body: {}, headers });
+  const again = await admin.ask('POST', completion, { key, body: {}, headers: wait });
   assert.deepEqual([again.status, again.headers.get('idempotency-replayed')], [409, 'true']);
   assert.deepEqual(again.json.operation, first.json.operation);
 
-  const byDefault = await admin.finish(completion, { key, body: {} });
-  assert.deepEqual([byDefault.status, byDefault.json], [200, first.json.operation]);
+  const preferred = await admin.ask('POST', completion, { key, body: {}, headers });
+  assert.deepEqual([preferred.status, preferred.headers.get('preference-applied')], [409, 'refusal-as-problem']);
+  const polled = await admin.get(`${review.path}/operations/${first.json.operation.id}`, wait);
+  assert.deepEqual([polled.status, polled.json], [200, first.json.operation]);
 });
 
 test('a read of the operation waits for its end, and gives the problem only when asked', async () => {
@@ -71,7 +74,7 @@ test('somebody who may not read the operation does not learn its refusal', async
 test('a bulk update with an invalid row is ValidationFailed', async () => {
   const review = await Review.ready(daemon);
   const text = `studyId,title\n${newKey()},Corrected\n`;
-  const { json } = await review.admin.finish(`${review.path}/bulk-updates`, { text, headers: csv });
+  const { json } = await review.admin.ask('POST', `${review.path}/bulk-updates`, { text, headers: csv });
   assert.deepEqual([json.outcome, json.errors[0].code], ['ValidationFailed', 'seeOperation']);
   assert.equal(json.operation.result.bulkUpdate.refusals[0].row, 2);
 });
@@ -81,7 +84,7 @@ test('a refusal that is retryable elsewhere does not invite a retry with the sam
   const ada = await review.member('reviewer');
   await ada.post(`${review.path}/stages/${review.stage}/studies/${review.studies[0]}/claim`, {});
   const text = `studyId,title\n${review.studies[0]},Corrected\n`;
-  const { json } = await review.admin.finish(`${review.path}/bulk-updates`, { text, headers: csv });
+  const { json } = await review.admin.ask('POST', `${review.path}/bulk-updates`, { text, headers: csv });
   assert.deepEqual([json.outcome, json.retryable, json.operation.refusal], ['Cancelled', false, 'Locked']);
   assert.match(json.detail, /^Some studies are in use/);
 });

@@ -186,12 +186,13 @@ export class Operations {
     return this.#toTheEnd(project, begun, options);
   }
 
-  /** Begin any operation, such as a preview, a settings change or a stage completion, and follow it to its end. */
-  run<P extends OperationPath>(template: P, request: OperationRequest<P>, options: FollowOptions & CommandOptions & RefusalOption): Promise<OperationResultOrRefusal>;
-  run<P extends OperationPath>(template: P, request: OperationRequest<P>, options?: FollowOptions & CommandOptions): Promise<OperationResult>;
-  async run<P extends OperationPath>(template: P, request: OperationRequest<P>, options: FollowOptions & CommandOptions = {}): Promise<OperationResultOrRefusal> {
+  /**
+   * Begin any operation, such as a preview, a settings change or a stage completion, and follow it to its end. If it is
+   * refused, the result is its problem, such as `NotReady`, which has the `operation`.
+   */
+  async run<P extends OperationPath>(template: P, request: OperationRequest<P>, options: FollowOptions & CommandOptions & { refusalAsProblem?: true } = {}): Promise<OperationResultOrRefusal> {
     const begun = await this.#commands.send('post', template, request, options);
-    return this.#toTheEnd(request.path.project, begun as Result<OperationView>, options);
+    return this.#toTheEnd(request.path.project, begun as Result<OperationView>, { ...options, refusalAsProblem: true });
   }
 
   /** Cancel an operation, and follow its rollback to the end. */

@@ -36,5 +36,5 @@ export type ProblemOf<O> = O extends { responses: infer R } ? { [S in keyof R]: 
 export type AnyProblem = Extract<
   Schemas[Exclude<keyof Schemas, OperationRefusal['outcome']>], { type: string; title: string; detail: string; outcome: string; retryable: boolean }>;
 
-/** The problems that only a caller of `refusalAsProblem` gets. */
+/** The problems that only a refused operation gives. */
 export type OperationRefusal = Schemas['NotReady' | 'Cancelled'];

@@ -1,5 +1,5 @@
 /*
- * The refusal of an operation as a 409 problem, for a caller that sends `Prefer: refusal-as-problem`. Pure.
+ * The refusal of an operation as a 409 problem, for a command that awaited it, or a read that prefers that. Pure.
  */
 #ifndef EVIDENCED_API_REFUSAL_H
 #define EVIDENCED_API_REFUSAL_H

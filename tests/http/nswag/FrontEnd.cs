@@ -48,5 +48,5 @@ var stale = await Refusal(Save(new AnswerChangeInput { Question = "participants"
 Console.WriteLine($"{stale.Status} {stale.Outcome} {stale.Retryable} {stale.Base} {stale.Current}");
 
 var unready = await Refusal(
-    client.CompleteStageAsync(project, stage, NewKey(), "wait=30, refusal-as-problem", new CompleteStageRequest()));
+    client.CompleteStageAsync(project, stage, NewKey(), "wait=30", new CompleteStageRequest()));
 Console.WriteLine($"{unready.Outcome} {unready.Operation.Result.Blockers.Single().Kind}");

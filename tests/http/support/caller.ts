@@ -67,11 +67,12 @@ export class Caller {
     return this.ask('POST', path, { body, key });
   }
 
-  /** POST what begins an operation, and wait for its end: with the same key again while it is under way. */
+  /** POST what begins an operation, and wait for its end: with the same key again while it is under way. A refused one is then read. */
   async finish(path: string, raw: Raw = {}): Promise<Reply> {
     const sent = { ...raw, key: raw.key ?? newKey(), headers: { Prefer: 'wait=30', ...raw.headers } };
     let reply: Reply;
     do reply = await this.ask('POST', path, sent); while (reply.status === 202);
+    if (reply.status === 409 && reply.json.operation) return this.get(`${path.split('/', 4).join('/')}/operations/${reply.json.operation.id}`);
     // An import's work ends with the duplicate search that it starts.
     const search = reply.json?.duplicateSearchId && `${path.split('/', 4).join('/')}/operations/${reply.json.duplicateSearchId}`;
     while (search && (await this.get(search, { Prefer: 'wait=30' })).json.status === 'running');

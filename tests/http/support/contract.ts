@@ -174,8 +174,7 @@ export function checkAnswer(operation: Operation | undefined, answer: Answer): v
 
 /** A 409 describes both the command's own outcomes and its operation's refusals. Neither may pass for the other. */
 function checkConflict(operation: Operation, answer: Answer, problem: Problem): void {
-  const isRefusal = answer.headers.get('preference-applied') === 'refusal-as-problem';
-  assert.equal('operation' in problem, isRefusal, answer.text);
+  const isRefusal = 'operation' in problem;
   assert.ok(operation[isRefusal ? 'x-refusals' : 'x-outcomes']?.includes(problem.outcome), `${operation.operationId}: ${answer.text}`);
   if (!isRefusal) assert.ok(!answer.headers.has('preference-applied') && !answer.headers.has('idempotency-replayed'), answer.text);
 }
