@@ -6,7 +6,9 @@
 #define BOTH_REPORTS (EVD_CTL_TAKES(STUDY) | EVD_CTL_TAKES(MAIN))
 
 static enum evd_ctl_exit post(struct evd_ctl *ctl, enum evd_ctl_path path) {
-    return evd_ctl_post(ctl, path, NULL, json_pack("{ss}", "mainReportId", evd_ctl_id(ctl, EVD_CTL_OPTION_MAIN)));
+    return evd_ctl_post(ctl, path, NULL,
+                        json_pack("{ss so*}", "mainReportId", evd_ctl_id(ctl, EVD_CTL_OPTION_MAIN), "keepFinalAnswers",
+                                  evd_ctl_has(ctl, EVD_CTL_OPTION_FORCE) ? json_false() : NULL));
 }
 
 static enum evd_ctl_exit link_report(struct evd_ctl *ctl) {
@@ -14,8 +16,9 @@ static enum evd_ctl_exit link_report(struct evd_ctl *ctl) {
 }
 
 const struct evd_ctl_verb evd_ctl_verb_study_link = {
-    EVD_CTL_PROJECT_VERB("study link", "", TEXT, 0, EVD_CTL_CHANGING, BOTH_REPORTS),
+    EVD_CTL_PROJECT_VERB("study link", "", TEXT, 0, EVD_CTL_CHANGING | EVD_CTL_TAKES(FORCE), BOTH_REPORTS),
     .summary = "Link a report to its study's main report.",
+    .details = "If the study would lose its only final answers on a form, it needs --force.",
     .example = "evidencectl study link --study $PROTOCOL --main $STUDY",
     .run = link_report,
 };

@@ -19,7 +19,7 @@ const link = (review: Review, study: string, mainReportId: string, keepFinalAnsw
   review.admin.post(`${review.path}/studies/${study}/link`, { mainReportId, keepFinalAnswers });
 
 async function refusal(review: Review, study: string, main: string) {
-  const { json } = await link(review, study, main, true);
+  const { json } = await link(review, study, main);
   assert.deepEqual([json.outcome, json.reason], ['Refused', 'admission']);
   return json as { detail: string; reversible?: boolean };
 }
@@ -31,13 +31,13 @@ async function findings(review: Review) {
     .map(({ kind, studies, detail }) => [kind, studies.map(({ id }) => id).join(), detail?.replace(/“.*”/, 'FORM')]);
 }
 
-test('with keepFinalAnswers, only the direction that keeps them is accepted', async () => {
+test('only the direction that keeps them is accepted', async () => {
   const { review, first, paper, total, mainReport } = await twoTrialsAndPaper(daemon);
   const forward = await refusal(review, first, paper);
   assert.match(forward.detail, /only final answers for the form “Form .*”\. Link in the other direction/);
   assert.deepEqual([forward.reversible, await total()], [true, '0.80']);
 
-  await body(link(review, paper, first, true));
+  await body(link(review, paper, first));
   assert.deepEqual([await total(), await findings(review)], ['0.80', []]);
 
   const change = await refusal(review, first, paper);
@@ -45,9 +45,9 @@ test('with keepFinalAnswers, only the direction that keeps them is accepted', as
   assert.deepEqual([change.reversible, await mainReport(), await total()], [undefined, first, '0.80']);
 });
 
-test('without it the link is made, and a finding names the answers that no longer count', async () => {
+test('with keepFinalAnswers false the link is made, and a finding names the answers that no longer count', async () => {
   const { review, first, paper, result, total } = await twoTrialsAndPaper(daemon);
-  const { stamp } = await body(link(review, first, paper));
+  const { stamp } = await body(link(review, first, paper, false));
   assert.equal(await total(), '1.00');
   assert.deepEqual(await findings(review), [
     [
@@ -64,14 +64,14 @@ test('without it the link is made, and a finding names the answers that no longe
   ];
   assert.deepEqual(await leftOut(), explained);
 
-  await body(link(review, paper, first, true));
+  await body(link(review, paper, first));
   assert.deepEqual([await total(), await findings(review)], ['0.80', []]);
   assert.deepEqual(await leftOut(`?asOf=${stamp}`), explained);
 });
 
 test('a main report that has final answers of its own takes the link', async () => {
   const { review, first, second, total } = await twoTrialsAndPaper(daemon);
-  await body(link(review, first, second, true));
+  await body(link(review, first, second));
   assert.equal(await total(), '1.00');
   assert.ok((await findings(review)).every(([kind]) => kind !== 'linkedGold'));
 });

@@ -8,9 +8,9 @@ operations:
       to this one move with it. To change a study's main report, link the present one to its successor.
       A report that was extracted in a completed stage cannot be linked.
 
-      A link moves no answers. Send `keepFinalAnswers`, or the study leaves the results of each form that only this report has
-      final answers for. The checks then have the finding `linkedGold`.
-    request: {mainReportId: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70, keepFinalAnswers: true}
+      A link moves no answers, so it is `Refused` if the study would lose its only final answers on a form. The refusal has
+      `reversible` if the opposite link keeps them all.
+    request: {mainReportId: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70}
     response: &receipt {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, version: 2}
   UnlinkReport:
     tag: Studies
@@ -52,7 +52,7 @@ types:
     description: A link between two reports.
     members:
       mainReportId: The study's main report.
-      keepFinalAnswers: The link is `Refused` if the study would lose its only final answers on a form. The refusal has `reversible` if the opposite link keeps them all. No effect on UnlinkReport.
+      keepFinalAnswers: "Default: true. `false` links although the study loses its only final answers, and the checks then have `linkedGold`. No effect on UnlinkReport."
   study_report:
     description: One report of a study.
     members:

@@ -64,6 +64,7 @@ static struct evd_outcome refuse_lost_gold(struct evd_call *call, const struct l
         EVD_REASON_ADMISSION,
         evd_text_print(arena, "The study would lose its only final answers for the form “" EVD_TEXT_FMT "”. %s",
                        EVD_TEXT_ARG(form->name), advice));
+    refusal.advice = "To link without them, send `keepFinalAnswers: false`, or give evidencectl `--force`.";
     if (is_reversible) refusal.members = EVD_TEXT("\"reversible\":true");
     return refusal;
 }
@@ -78,7 +79,8 @@ static struct evd_outcome link_refuse(struct evd_call *call) {
         if (i != MAIN && state->studies[i]->link_changes.count + 2 > EVD_LIMIT_LINK_CHANGES)
             return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_LINK_CHANGES, "changes to one report's link");
     outcome = evd_link_admit(state->studies[REPORT], state->studies[MAIN], evd_call_arena(call));
-    return outcome.code == EVD_OK && request->keeps_gold ? refuse_lost_gold(call, state) : outcome;
+    const bool may_lose_gold = request->keeps_gold_presence == EVD_GIVEN && !request->keeps_gold;
+    return outcome.code == EVD_OK && !may_lose_gold ? refuse_lost_gold(call, state) : outcome;
 }
 
 static void set_main(struct evd_call *call, struct evd_study *study, evd_uuid main) {

@@ -72,8 +72,9 @@ bool step_link_report(struct chain *chain, struct target at) {
     study_set finished = before.stages[EXTRACTION].counted & (by_anybody(before.completed) | before.gold);
     if (chain->stages[EXTRACTION].is_completed && chain->release == NULL && (finished >> at.study & 1) != 0)
         is_allowed = false;
-    bool succeeded =
-        chain_try(chain, &evd_command_link_report, ADMIN, json_of("{'mainReportId':%s}", ID(chain->studies[main])));
+    bool succeeded = chain_try(chain, &evd_command_link_report, ADMIN,
+                               json_of("{'mainReportId':%s%s}", ID(chain->studies[main]),
+                                       chain->release == NULL ? ",'keepFinalAnswers':false" : ""));
     CHAIN_EXPECT(chain, succeeded == is_allowed, "linking study %u to %u gives %d", at.study, main, succeeded);
     if (!succeeded) return false;
     for (unsigned i = 0; i < chain->study_count; i++)

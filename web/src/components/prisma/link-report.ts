@@ -1,19 +1,12 @@
 import { problemOf, type ProjectApi } from '../../api/project-api';
-import { isUpgradePending, RELEASE_LEVEL } from '../../api/upgrade';
 import { askToConfirm } from '../../ui/dialog';
 
 type Report = { id: string; mainReportId?: string | null };
 export type Link = { study: string; mainReportId: string };
 
-/** The last release refuses a request with `keepFinalAnswers`. */
-export const keepsFinalAnswers = (): boolean => !isUpgradePending(RELEASE_LEVEL);
-
+/** `keepFinalAnswers` is the default, but not on a daemon of the last release, which may serve this during an upgrade. */
 const send = (api: ProjectApi, { study, mainReportId }: Link) =>
-  api.post(
-    '/studies/{study}/link',
-    { study },
-    { mainReportId, ...(keepsFinalAnswers() && { keepFinalAnswers: true }) },
-  );
+  api.post('/studies/{study}/link', { study }, { mainReportId, keepFinalAnswers: true });
 
 /** Offers the other direction if only that keeps the final answers. Returns the link that was made, if any. */
 export async function linkReport(api: ProjectApi, link: Link): Promise<Link | undefined> {

@@ -7,7 +7,7 @@ import { Note } from '../../ui/layout';
 import { confirmLeaving } from '../plots/confirm-leaving';
 import { hasFinalAnswers } from '../plots/plots';
 import { LinkDialog } from './link-dialog';
-import { keepsFinalAnswers, linkReport } from './link-report';
+import { linkReport } from './link-report';
 
 const CHANGE_MAIN =
   'Extract the study on this report? Answers on the present main report are kept, but no longer count.';
@@ -20,7 +20,7 @@ export function useReports(study: string, enabled = true) {
   const main = items[0]?.id ?? study;
   async function linkTo(mainReportId: string, report: string) {
     // If the main report has no final answers, the daemon refuses a link that would change a plot.
-    const mayChangePlots = !keepsFinalAnswers() || (await hasFinalAnswers(api, mainReportId));
+    const mayChangePlots = await hasFinalAnswers(api, mainReportId);
     if (mayChangePlots && !(await confirmLeaving(api, report, 'Link this report to another?'))) return;
     if (await linkReport(api, { study: report, mainReportId })) setLinking(false);
   }
