@@ -1,7 +1,6 @@
 // The pure rules for what a later version of a form adds, and the builder's numbering.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { suggestedPolicy } from '../../web/src/pages/forms/changes.js';
 import { questionNumbers } from '../../web/src/pages/forms/numbering.js';
 import { additionsBetween, describeAdditions, showsPlace } from '../../web/src/rules/additions.js';
 import { FormTree, type Answer, type Question } from '../../web/src/rules/tree.js';
@@ -141,32 +140,7 @@ test('the additions hide the earlier questions and outcomes', () => {
   assert.deepEqual([shows('country'), shows('events', 'death'), shows('events', 'stroke')], [false, false, true]);
 });
 
-test('additions are asked for, unless required questions replace others that mattered', () => {
-  const added = { questionId: 'funder', after: text('funder', { required: true }) };
-  const removed = { questionId: 'country', before: text('country') };
-  const suggested = (...changes: object[]) => suggestedPolicy(changes as Parameters<typeof suggestedPolicy>[0]);
-  assert.equal(suggested(added), 'askAdditions');
-  assert.equal(suggested(removed), 'keepCounted');
-  assert.equal(suggested(added, removed), 'askAdditions');
-  for (const mattered of [{ required: true }, { measures: 'events' }, { kind: 'unit' }, { unit: 'arm' }])
-    assert.equal(suggested(added, { ...removed, before: text('country', mattered) }), 'needsUpdating');
-});
-
 test('the question after the folded outcome tables has the next number', () => {
   const numbers = questionNumbers([...BEFORE, text('funder')]);
   assert.deepEqual([...numbers.values()], ['1', '2', '2.1', '2.2', '3']);
-});
-
-test('a question that is shown to fewer studies sends nobody back to their forms', () => {
-  const design: Question = { id: 'design', label: 'Design', kind: 'multichoice' };
-  const always: Question = { id: 'dose', label: 'Dose', kind: 'text' };
-  const when = (...anyOf: string[]): Question => ({ ...always, parent: { questionId: 'design', anyOf } });
-  const suggested = (before: Question, after: Question, parent = design) =>
-    suggestedPolicy([{ before, after }] as Parameters<typeof suggestedPolicy>[0], [parent, after]);
-  assert.equal(suggested(always, when('trial')), 'keepCounted');
-  assert.equal(suggested(when('trial', 'cohort'), when('trial')), 'keepCounted');
-  assert.equal(suggested(when('trial'), when('trial', 'cohort')), 'askAdditions');
-  assert.equal(suggested(when('trial'), always), 'askAdditions');
-  assert.equal(suggested(always, { ...when('trial'), required: true }), 'askAdditions');
-  assert.equal(suggested(always, when('trial'), { ...design, split: true }), 'askAdditions');
 });

@@ -267,11 +267,34 @@ test('a successor who joins later is asked for the studies whose additions the l
   await verified(review);
 });
 
-test('without askAdditions, keepCounted asks nobody', async () => {
+test('additions are asked for by default, as the changes suggest', async () => {
+  for (const options of [{}, { policy: { completed: 'keepCounted' } }]) {
+    const { review, ada } = await finished();
+    const baseVersion = await edit(review, [...QUESTIONS, FUNDER]);
+    await posted(review.admin, `${review.path}/forms/${review.form}/publications`, { baseVersion, ...options });
+    await settled(review);
+    assert.equal((await owed(review, ada)).length, 1);
+    assert.deepEqual((await read(review, `/forms/${review.form}/changes?to=2`)).suggestedPolicy, ASK);
+  }
+});
+
+test('with askAdditions false, keepCounted asks nobody', async () => {
   const { review, ada } = await finished();
-  await republish(review, [...QUESTIONS, FUNDER], { policy: { completed: 'keepCounted' } });
+  await republish(review, [...QUESTIONS, FUNDER], { policy: { completed: 'keepCounted', askAdditions: false } });
   assert.deepEqual(await owed(review, ada), []);
   assert.equal(await stateOfTask(review), 'reconciled');
+});
+
+test('a revised policy that does not mention additions still asks for them', async () => {
+  const { review, ada } = await finished();
+  await ask(review);
+  for (const [at, completed] of ['keepCounted', 'needsUpdating', 'keepCounted'].entries()) {
+    const revision = { publishedVersion: 2, baseGeneration: at + 1, policy: { completed } };
+    await body(review.admin.finish(`${review.path}/forms/${review.form}/policy`, { body: revision }));
+    const { policies } = await read(review, `/forms/${review.form}`);
+    assert.equal(policies[0].askAdditions === true, completed === 'keepCounted');
+  }
+  assert.equal((await owed(review, ada)).length, 1);
 });
 
 test('sessions that stop counting cannot be asked for additions', async () => {
@@ -352,7 +375,7 @@ test('the methods say that one reviewer alone answered an addition, if the other
 
 test('the methods say so too if nobody was asked, and one reviewer answered by choice', async () => {
   const { review, ada } = await finished();
-  await republish(review, [...QUESTIONS, FUNDER], { policy: { completed: 'keepCounted' } });
+  await republish(review, [...QUESTIONS, FUNDER], { policy: { ...ASK, askAdditions: false } });
   await answer(review, ada, { funder: 'A charity' });
   await reconcile(review.admin, taskPath(review), choose({ funder: 'A charity' }));
   assert.deepEqual(await lateItems(review), funderWas('extracted by one reviewer alone'));

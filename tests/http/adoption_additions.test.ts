@@ -309,7 +309,7 @@ test('a correction and a reopening keep the reconciler’s additions after the p
   await republish(review, [...CHARTED, ...LATE], { policy: ASK });
   await operate(review, `members/${reviewer.id}/release`, {});
   await reconcile(review.admin, taskPath(review), choose({ funded: true }));
-  await revisePolicy(review, { completed: 'keepCounted' });
+  await revisePolicy(review, { ...ASK, askAdditions: false });
   assert.deepEqual(await correctDesign(review), ['current', 2, { design: 'cohort', funded: true }]);
 
   const task = taskPath(review);
@@ -440,7 +440,7 @@ test('what a load left open passes to the reconciler when the reviewers leave', 
   await reconcile(review.admin, taskPath(review), choose({ funded: true, masked: false }));
   assert.equal(await checksListAdditions(review), false);
   assert.match((await review.admin.get(`${review.path}/exports/methods.txt`)).text, /left to the person who settled/);
-  await revisePolicy(review, { completed: 'keepCounted' });
+  await revisePolicy(review, { ...ASK, askAdditions: false });
   await correctDesign(review);
   assert.match((await review.admin.get(`${review.path}/exports/methods.txt`)).text, /left to the person who settled/);
   await verified(review);

@@ -199,6 +199,7 @@ types:
     description: A publication request.
     members:
       baseVersion: "The form's `version` the publisher looked at."
+      policy: "Default: the `suggestedPolicy` of GetFormChanges. That is `keepCounted`, or `needsUpdating` if required questions replace others."
       outcomeList: "Publishes the published version with these outcomes, instead of the draft. The draft gets the same change, and keeps its own."
       correctedUnits: "The ids of the listed outcomes whose unit was mislabelled. Their numbers stay, and take the new label. Any other change of a unit is `outcomeUnitChanged`, because no number is converted."
   outcome_list:
@@ -270,6 +271,7 @@ types:
     members:
       from: "The earlier version; null when there is none."
       to: "The later version; null for the draft."
+      suggestedPolicy: "The policy that a publication of these changes gets by default. Absent without an earlier version."
       reordered: "Whether questions that both have are in another order."
   question_change:
     description: "One question that differs."
@@ -292,7 +294,7 @@ types:
       completed: "For completed sessions, or votes, on earlier versions."
       incomplete: "For incomplete sessions on earlier versions. Default: `keep`."
       overridesEarlier: "Replaces the policies of earlier publications. Otherwise the strictest applies."
-      askAdditions: "Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds."
+      askAdditions: "Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds. Default: true if it adds a question, an outcome or a subgroup. A revision keeps the earlier choice."
       recheck: "Profiles only, with `keepCounted`. These decisions must be made again, and the others stay."
   version_policy:
     description: "The policy of one publication."

@@ -1,7 +1,7 @@
 /*
  * The differences between two versions of a form, or between a version and the draft.
  */
-#include "commands/support.h"
+#include "commands/publication/publication.h"
 #include "evidenced/domain/forms/form_change.h"
 #include "evidenced/records/keys.h"
 
@@ -52,6 +52,7 @@ static void changes_derive(struct evd_call *call) {
     const struct evd_form_version *before = evd_definition_version(state->before),
                                   *after = evd_definition_version(state->after);
     struct evd_form_changes view = {.from = before->seq, .to = after->seq};
+    if (before->seq > 0) view.suggested_policy = evd_policy_with_defaults(call, NULL, state->before, state->after);
     view.items.items =
         EVD_NEW_ARRAY(arena, struct evd_question_change, before->questions.count + after->questions.count);
     const struct evd_question *last_kept = NULL;

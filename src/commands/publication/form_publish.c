@@ -33,6 +33,7 @@ struct publish {
     const struct evd_definition_guard *guard;
     const struct evd_form_draft *draft;
     struct evd_next_version *next;
+    const struct evd_publication_policy *policy; /* with its defaults; may be NULL for a first version */
     const struct evd_plan_update *analyses;
     /* With an `outcomeList`: */
     struct evd_outcome list_refusal;
@@ -107,7 +108,7 @@ static void publish_read(struct evd_call *call) {
     state->publication = evd_publication_read(call, request->preview_digest);
     state->list_refusal = evd_ok();
     if (state->publication->head == NULL) return;
-    evd_policy_read(call, state->publication, request->policy);
+    state->policy = request->policy;
     const struct evd_form *form = state->publication->head->form;
     EVD_WANT(call, FORM_DRAFT, form->base.id, &state->draft);
     const struct evd_published_forms forms = evd_published_forms_read(call);
@@ -116,6 +117,9 @@ static void publish_read(struct evd_call *call) {
         state->list_refusal = change_outcomes(call, state, forms);
     else
         state->next = next_version_of(call, form, state->draft, forms);
+    if (state->next != NULL && state->next->previous != NULL)
+        state->policy = evd_policy_with_defaults(call, request->policy, state->next->previous, state->next->next);
+    evd_policy_read(call, state->publication, state->policy);
     state->analyses = evd_plan_update_read(call, state->next);
 }
 
@@ -136,7 +140,7 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     const struct publish *state = call->state;
     const struct evd_next_version *next = state->next;
     struct evd_outcome outcome = evd_publication_refuse(call, state->publication, request->base_version);
-    if (outcome.code == EVD_OK) outcome = evd_policy_refuse_additions(call, state->publication, request->policy);
+    if (outcome.code == EVD_OK) outcome = evd_policy_refuse_additions(call, state->publication, state->policy);
     if (outcome.code != EVD_OK) return outcome;
     if (state->list_refusal.code != EVD_OK) return state->list_refusal;
     if (request->policy != NULL && request->policy->recheck != NULL)
@@ -165,7 +169,7 @@ static void publish_derive(struct evd_call *call) {
         form->edited_in = form->base.version + 1;
     }
     struct evd_definition_change change = {.mappings = {request->mappings.items, request->mappings.count}};
-    evd_uuid operation = evd_publication_commit(call, state->publication, request->policy, change);
+    evd_uuid operation = evd_publication_commit(call, state->publication, state->policy, change);
     struct evd_publication_receipt receipt = {.command_id = call->command_id,
                                               .stamp = call->stamp,
                                               .form = form->base.id,

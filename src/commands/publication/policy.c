@@ -4,13 +4,30 @@
  * studies that were already passed.
  */
 #include "commands/publication/publication.h"
+#include "evidenced/domain/forms/suggested_policy.h"
 #include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/screening/recheck.h"
 #include "evidenced/domain/sessions/standing.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/workflow/memberships.h"
+
+struct evd_publication_policy *evd_policy_with_defaults(struct evd_call *call,
+                                                        const struct evd_publication_policy *given,
+                                                        const struct evd_definition *before,
+                                                        const struct evd_definition *after) {
+    struct evd_publication_policy *policy = EVD_NEW(evd_call_arena(call), struct evd_publication_policy);
+    if (given != NULL)
+        *policy = *given;
+    else
+        policy->completed = evd_name_of(evd_form_suggested_policy(before, after));
+    if (policy->asks_additions_presence != EVD_GIVEN)
+        policy->asks_additions = policy->completed.value == EVD_KEEP_COUNTED &&
+                                 evd_call_level(call) >= EVD_LEVEL_ADDITIONS && evd_form_has_additions(before, after);
+    return policy;
+}
 
 void evd_policy_read(struct evd_call *call, struct evd_publication *publication,
                      const struct evd_publication_policy *policy) {
@@ -75,22 +92,49 @@ static bool adds_no_recheck(const struct evd_profile *profile, const struct evd_
     return stored != NULL && evd_rechecks_equal(stored->recheck, request->policy->recheck);
 }
 
+struct revision {
+    struct evd_publication *publication;
+    const struct evd_publication_policy *policy; /* with its defaults */
+};
+
+/* A revision that does not mention additions keeps the earlier choice, if the earlier policy had one to make. */
+static const struct evd_publication_policy *revised_form_policy(struct evd_call *call, const struct evd_form *form) {
+    const struct evd_revise_policy_request *request = call->request;
+    const struct evd_version_policy *stored =
+        evd_version_policy_find(form->policies.items, form->policies.count, request->seq);
+    const struct evd_definition *before, *after;
+    if (stored == NULL || request->policy->asks_additions_presence == EVD_GIVEN) return request->policy;
+    evd_reader_want_definition(call, evd_form_version_id(call->ids.project, form->base.id, request->seq - 1), &before);
+    evd_reader_want_definition(call, evd_form_version_id(call->ids.project, form->base.id, request->seq), &after);
+    evd_reader_fetch(call);
+    if (before == NULL || after == NULL) return NULL;
+    struct evd_publication_policy *policy = evd_policy_with_defaults(call, request->policy, before, after);
+    if (stored->completed.value == EVD_KEEP_COUNTED && policy->completed.value == EVD_KEEP_COUNTED)
+        policy->asks_additions = stored->asks_additions;
+    return policy;
+}
+
 static void revise_read(struct evd_call *call) {
     const struct evd_revise_policy_request *request = call->request;
-    struct evd_publication *publication = call->state = evd_publication_read(call, evd_uuid_nil());
-    evd_policy_read(call, publication, request->policy);
+    struct revision *state = EVD_CALL_STATE(call, revision);
+    state->publication = evd_publication_read(call, evd_uuid_nil());
+    const struct evd_head *head = state->publication->head;
+    state->policy = head != NULL && head->form != NULL ? revised_form_policy(call, head->form) : request->policy;
+    evd_policy_read(call, state->publication, state->policy);
 }
 
 static struct evd_outcome revise_refuse(struct evd_call *call) {
     const struct evd_revise_policy_request *request = call->request;
-    const struct evd_publication *publication = call->state;
+    const struct revision *state = call->state;
+    const struct evd_publication *publication = state->publication;
     const struct evd_head *head = publication->head;
     if (head == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     if (*head->fence != NULL) return evd_outcome_of(EVD_FENCED);
     if (request->seq >= publication->seq) return evd_invalid(call, "/publishedVersion", EVD_ERROR_UNKNOWN_FORM_VERSION);
     if (request->base_generation != generation_of(head))
         return evd_stale_number(call, "policy", request->base_generation, generation_of(head));
-    struct evd_outcome additions = evd_policy_refuse_additions(call, publication, request->policy);
+    if (state->policy == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    struct evd_outcome additions = evd_policy_refuse_additions(call, publication, state->policy);
     if (additions.code != EVD_OK) return additions;
     if (!adds_no_recheck(head->profile, request))
         return evd_invalid(call, "/policy/recheck", EVD_ERROR_RECHECK_NOT_ALLOWED);
@@ -100,12 +144,13 @@ static struct evd_outcome revise_refuse(struct evd_call *call) {
 
 static void revise_derive(struct evd_call *call) {
     const struct evd_revise_policy_request *request = call->request;
-    const struct evd_publication *publication = call->state;
+    const struct revision *state = call->state;
+    const struct evd_publication *publication = state->publication;
     struct evd_head *head = publication->head;
     const struct evd_operation *operation = evd_reevaluation_begin(call, head->record->id);
     struct evd_definition_event event = {.operation = operation->base.id,
                                          .seq = request->seq,
-                                         .policy = evd_policy_set(call, publication, request->seq, request->policy)};
+                                         .policy = evd_policy_set(call, publication, request->seq, state->policy)};
     *head->fence = evd_fence_new(call, operation);
     evd_head_write(call, head);
     evd_definition_event_write(call, head->record, EVD_EVENT_POLICY_REVISED, event);

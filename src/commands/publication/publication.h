@@ -47,6 +47,14 @@ struct evd_outcome evd_publication_refuse(struct evd_call *call, const struct ev
 evd_uuid evd_publication_commit(struct evd_call *call, const struct evd_publication *publication,
                                 const struct evd_publication_policy *policy, struct evd_definition_change change);
 
+/**
+ * The policy for a form's version `after`, with the suggestion for what the request omits. `given` may be NULL.
+ */
+struct evd_publication_policy *evd_policy_with_defaults(struct evd_call *call,
+                                                        const struct evd_publication_policy *given,
+                                                        const struct evd_definition *before,
+                                                        const struct evd_definition *after);
+
 /** Read what setting a form's policy (may be NULL) needs: the members whom it cannot ask for additions. */
 void evd_policy_read(struct evd_call *call, struct evd_publication *publication,
                      const struct evd_publication_policy *policy);

@@ -27,14 +27,17 @@ export async function edit(review: Review, questions: Schemas['QuestionInput'][]
     .version;
 }
 
+/** Unless the policy in `options` says otherwise, earlier work keeps counting and nobody is asked for additions. */
 export async function republish(
   review: Review,
   questions: Schemas['QuestionInput'][],
-  options = {},
+  options: { policy?: object; [member: string]: unknown } = {},
   form = review.form,
 ): Promise<any> {
   const baseVersion = await edit(review, questions, form);
-  const receipt = await posted(review.admin, `${review.path}/forms/${form}/publications`, { baseVersion, ...options });
+  const policy = { completed: 'keepCounted', askAdditions: false, ...options.policy };
+  const request = { baseVersion, ...options, policy: review.daemon.released ? options.policy : policy };
+  const receipt = await posted(review.admin, `${review.path}/forms/${form}/publications`, request);
   assert.equal((await settled(review)).status, 'succeeded');
   return receipt;
 }

@@ -55,10 +55,11 @@ static struct policy asking_policy(struct chain *chain) {
 
 const char *chain_policy_json(struct chain *chain, struct policy policy) {
     static const char *const completed[TREATMENTS] = {"keepCounted", "needsUpdating", "notCounted"};
+    const char *declined = chain->release == NULL ? ",\"askAdditions\":false" : ""; /* a release asks only on request */
     return evd_text_print(&chain->arena, "{\"completed\":\"%s\",\"incomplete\":\"%s\",\"overridesEarlier\":%s%s}",
                           completed[policy.completed], policy.incomplete == KEEP ? "keep" : "needsUpdating",
                           policy.overrides_earlier ? "true" : "false",
-                          policy.asks_additions ? ",\"askAdditions\":true" : "")
+                          policy.asks_additions ? ",\"askAdditions\":true" : declined)
         .bytes;
 }
 
@@ -212,7 +213,8 @@ bool step_add_spare_stage(struct chain *chain, struct target at) {
     (void)at;
     if (!evd_uuid_is_nil(chain->spare_stage)) return false;
     chain->spare_profile = create_profile(chain, STAGES, SINGLE);
-    chain_must(chain, &evd_command_create_stage, ADMIN, json_of("{'name':'Spare','formId':%s}", ID(chain->ids.form)));
+    chain_must(chain, &evd_command_create_stage, ADMIN,
+               json_of("{'name':'Spare','formId':%s,'requiresInclude':null}", ID(chain->ids.form)));
     chain->spare_stage = imports_id(&chain->last, "id");
     return true;
 }

@@ -1,11 +1,9 @@
 // The differences between two versions of a form, in plain words. Pure.
 import type { Schemas } from '@evidenced/client';
-import { additionsBetween, hasAdditions } from '../../rules/additions';
 import { haveSameMeaning } from '../../rules/outcome-meaning';
 import { countsAs } from '../../rules/appraisal';
 import type { Option, Question } from '../../rules/tree';
 import { hasOptions, KINDS, nameOf } from './edit';
-import type { Policy } from './policy-field';
 
 type Change = Schemas['QuestionChange'];
 
@@ -87,34 +85,9 @@ export const sidesOf = (changes: Change[]): [Question[], Question[]] => [
   changes.flatMap(({ after }) => after ?? []),
 ];
 
-/** Whether the new condition only hides the question. False for a new split parent, which repeats it for each option. */
-function narrows({ before, after }: Change, questions: Question[]): boolean {
-  if (!before || !after?.parent) return false;
-  const { questionId, anyOf } = after.parent;
-  if (!before.parent)
-    return questions.some(({ id, split, unit, parent }) => id === questionId && !split && !unit && !parent);
-  const earlier = before.parent.anyOf;
-  if (before.parent.questionId !== questionId || !anyOf?.length) return false;
-  return !earlier?.length || anyOf.every((answer) => earlier.includes(answer));
-}
-
 /** Tips take no answers, so no completed form needs another look. */
 export const changesOnlyGuides = (changes: Change[]): boolean =>
   changes.length > 0 && changes.every(({ members }) => members?.join() === 'guide');
-
-const isRemark = ({ kind, required, measures, unit }: Question) => kind === 'text' && !required && !measures && !unit;
-
-/** Where required questions replace more than remarks, the earlier answers are of little use. */
-export function suggestedPolicy(changes: Change[], questions: Question[] = []): Policy {
-  const replaces =
-    changes.some(({ before, after }) => before && !after && !isRemark(before)) &&
-    changes.some(({ before, after }) => !before && after?.required);
-  if (replaces) return 'needsUpdating';
-  const withoutNarrowing = changes.map((change) =>
-    narrows(change, questions) ? { ...change, after: { ...change.after!, parent: change.before!.parent } } : change,
-  );
-  return hasAdditions(additionsBetween(...sidesOf(withoutNarrowing))) ? 'askAdditions' : 'keepCounted';
-}
 
 export function describeChange({ before, after, members = [] }: Change): string {
   if (!before) return after?.required ? 'Added, and required.' : 'Added.';

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { PlotWarning } from '../../components/plots/plot-warning';
 import { RadioList } from '../../ui/controls';
 
-export type Policy = Schemas['CompletedPolicy'] | 'askAdditions';
+type Policy = Schemas['CompletedPolicy'] | 'askAdditions';
 
 const CHOICES: Record<Policy, string> = {
   askAdditions: 'They still count. Their reviewers are asked only for what is new.',
@@ -14,19 +14,24 @@ const CHOICES: Record<Policy, string> = {
     'They no longer count, nor do their final answers. Their reviewers keep these studies, and may update them.',
 };
 
-export function policyOf(data: FormData): Schemas['PublicationPolicy'] {
-  const chosen = (data.get('policy') ?? 'keepCounted') as Policy;
-  return chosen === 'askAdditions' ? { completed: 'keepCounted', askAdditions: true } : { completed: chosen };
+/** Undefined if the form had no such field. The daemon then takes its own suggestion. */
+export function policyOf(data: FormData): Schemas['PublicationPolicy'] | undefined {
+  const chosen = data.get('policy') as Policy | null;
+  if (!chosen) return undefined;
+  const askAdditions = chosen === 'askAdditions';
+  return { completed: askAdditions ? 'keepCounted' : chosen, askAdditions };
 }
 
 type Props = {
-  suggested?: Policy;
+  suggested?: Schemas['FormChanges']['suggestedPolicy'];
   /** The form that is published, whether it adds anything, and what else it does to plots. */
   form?: { id: string; hasAdditions: boolean; plotNote?: string };
 };
 
-export function PolicyField({ suggested = 'keepCounted', form }: Props) {
-  const [chosen, setChosen] = useState<string>(suggested);
+export function PolicyField({ suggested, form }: Props) {
+  const [chosen, setChosen] = useState<string>(
+    suggested?.askAdditions ? 'askAdditions' : (suggested?.completed ?? 'keepCounted'),
+  );
   const choices = Object.entries(CHOICES).filter(([policy]) => policy !== 'askAdditions' || form?.hasAdditions);
   const stopsCounting = chosen === 'notCounted';
   return (

@@ -13,7 +13,7 @@ import { Dialog } from '../../ui/dialog';
 import { count } from '../../rules/format';
 import { useLoad } from '../../ui/hooks';
 import { Loaded, Note, Table, Totals } from '../../ui/layout';
-import { changeRows, changesOnlyGuides, mappableOptions, sidesOf, suggestedPolicy, touchesResults } from './changes';
+import { changeRows, changesOnlyGuides, mappableOptions, sidesOf, touchesResults } from './changes';
 import { nameOf } from './edit';
 import type { FormDraft } from './form-draft';
 import { lostModerators } from './lost-moderators';
@@ -34,7 +34,7 @@ async function readPreview(api: ProjectApi, form: string, onProgress: (operation
   );
   const [before, after] = sidesOf(changes.items);
   const corrections = unitCorrections(outcomesIn(outcomeListOf(before)), outcomesIn(outcomeListOf(after)));
-  const adds = hasAdditions(additionsBetween(before, after));
+  const adds = Boolean(changes.suggestedPolicy?.askAdditions) || hasAdditions(additionsBetween(before, after));
   const analyses = plan.items.map(({ definition }) => definition);
   return { ...result, ...changes, forms, analyses, shared, mappable, corrections, adds };
 }
@@ -64,7 +64,7 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
 
   /** A form is published into a stage. Creating the stage raises the form's version. */
   async function createStage(data: FormData) {
-    await api.post('/stages', {}, { name, formId: form, requiresInclude: textOf(data, 'after') || undefined });
+    await api.post('/stages', {}, { name, formId: form, requiresInclude: textOf(data, 'after') || null });
     const { version, draft: stored } = await api.get('/forms/{form}', { form });
     if (JSON.stringify(stored) !== JSON.stringify(draft.view.draft))
       throw new Error('Somebody else has edited this form.');
@@ -171,7 +171,7 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
       {preview.impact?.completed && !changesOnlyGuides(preview.items) ? (
         <PolicyField
           form={{ id: form, hasAdditions: preview.adds, plotNote: plotNoteOf(preview) }}
-          suggested={suggestedPolicy(preview.items, draft.questions)}
+          suggested={preview.suggestedPolicy}
         />
       ) : (
         plotNoteOf(preview) && <PlotWarning of={{ form }}>{plotNoteOf(preview)}</PlotWarning>

@@ -46,7 +46,7 @@ export function OutcomesEditor({ list, scope, draft: { base, rows }, onChange }:
     if (!(await confirmSubgroups(base, sent, asks))) return;
     onChange({ base, rows, sent });
     await publishOutcomes(api, seen, sent, {
-      askAdditions: (asks && addedOutcomes(base, sent).length > 0) || undefined,
+      askAdditions: asks && addedOutcomes(base, sent).length > 0,
       correctedUnits: corrections.map(({ id }) => id),
     });
     onChange(undefined);
