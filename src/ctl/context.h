@@ -33,6 +33,7 @@ struct evd_ctl {
     bool has_begun;            /* a command of this run has taken effect: another run would do it again */
     const char *place;         /* where it is asked, for people: a path or a URL; NULL before it is known */
     const char *repeat;        /* what a repetition must say besides --key; "" */
+    const char *base_source;   /* where to find the --base that was not given; NULL: the verb lacks none */
 };
 
 /**

@@ -4,6 +4,7 @@
 #ifndef EVIDENCED_SRC_CTL_DEFINITION_H
 #define EVIDENCED_SRC_CTL_DEFINITION_H
 
+#include "base.h"
 #include "body.h"
 
 /* A verb in a project with exactly `count` operands of one kind. */
@@ -13,15 +14,20 @@
 
 #define EVD_CTL_POLICY_OPTIONS                                                                                         \
     (EVD_CTL_TAKES(POLICY) | EVD_CTL_TAKES(UPDATE_INCOMPLETE) | EVD_CTL_TAKES(OVERRIDE_EARLIER) |                      \
-     EVD_CTL_TAKES(ASK_ADDITIONS))
+     EVD_CTL_TAKES(ASK_ADDITIONS) | EVD_CTL_TAKES(NO_ADDITIONS))
 
 static inline const char *evd_ctl_operand_id(struct evd_ctl *ctl) {
     return evd_ctl_canonical_id(ctl, ctl->operands[0]);
 }
 
-/** --base-version, or else that member of the resource. A repetition with --key is told to use the same number. */
-enum evd_ctl_exit evd_ctl_base(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id, const char *member,
-                               json_int_t *ret_base);
+#define EVD_CTL_STAGE_BASE "the settingsVersion that `stage show` prints"
+
+/**
+ * The base for publishing the form or profile at `path`: --base. Without it, the current version will do for a first
+ * publication, which replaces nothing, and with --preview-digest, which fixes the version too.
+ */
+enum evd_ctl_exit evd_ctl_publication_base(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id,
+                                           json_int_t *ret_base);
 
 /** Send a command and print the id in its receipt. Takes `body`. */
 enum evd_ctl_exit evd_ctl_post(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id, json_t *body);

@@ -83,10 +83,13 @@ static enum evd_ctl_exit publish(struct evd_ctl *ctl, const char *form, json_int
     return evd_ctl_publish(ctl, EVD_CTL_PATH_PUBLISH_FORM, form, version, "formVersion");
 }
 
+/* Each stage that is created here raises the form's version by one. */
 static enum evd_ctl_exit publish_existing(struct evd_ctl *ctl, const char *form) {
     json_int_t version = 0;
-    enum evd_ctl_exit status = create_stages(ctl, form);
-    if (status == EVD_CTL_DONE) status = evd_ctl_base(ctl, EVD_CTL_PATH_GET_FORM, form, "version", &version);
+    enum evd_ctl_exit status = evd_ctl_publication_base(ctl, EVD_CTL_PATH_GET_FORM, form, &version);
+    if (status == EVD_CTL_DONE) status = create_stages(ctl, form);
+    for (size_t i = 0; evd_ctl_value_at(ctl, EVD_CTL_OPTION_STAGE, i) != NULL; i++)
+        version++;
     return status == EVD_CTL_DONE ? publish(ctl, form, version) : status;
 }
 
@@ -132,7 +135,8 @@ const struct evd_ctl_verb evd_ctl_verb_form_publish = {
              EVD_CTL_TAKES(MAP_OPTION) | EVD_CTL_TAKES(CORRECT_UNIT),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Create a form from FILE, with its stages, and publish it; or publish an existing FORM.",
-    .details = "A stage must bind the form. To publish a later version, use `form edit` and then give FORM. An "
+    .details = "A new stage follows the last screening. To publish a later version, use `form edit`, and then give "
+               "FORM with --base or --preview-digest. An "
                "interrupted run resumes when it is repeated with the --key that it prints. " FORM_IN_FILE,
     .example = "evidencectl form publish form.json --stage 'Full text'",
     .run = publish_either,

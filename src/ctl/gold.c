@@ -73,21 +73,32 @@ const struct evd_ctl_verb evd_ctl_verb_task_consensus = {
     .run = set_consensus,
 };
 
-static enum evd_ctl_exit retract_gold(struct evd_ctl *ctl) {
+/* No other verb prints a gold's id. */
+static enum evd_ctl_exit ask_for_gold_id(struct evd_ctl *ctl) {
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_GET_GOLD, NULL, NULL);
     struct evd_ctl_answer gold;
     enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &gold);
     if (status != EVD_CTL_DONE) return status;
-    json_t *body = json_pack("{s:s, s:s}", "baseGold", evd_ctl_member(gold.json, "goldId"), "reason",
-                             evd_ctl_value(ctl, EVD_CTL_OPTION_REASON));
+    const struct evd_text source =
+        evd_text_print(&ctl->arena, "the id of the gold to retract. The current one, of %s, is %s",
+                       evd_ctl_member(gold.json, "publishedAt"), evd_ctl_member(gold.json, "goldId"));
     evd_ctl_answer_done(&gold);
-    return post(ctl, EVD_CTL_PATH_RETRACT_GOLD, body);
+    return evd_ctl_lacks_base(ctl, source.bytes);
+}
+
+static enum evd_ctl_exit retract_gold(struct evd_ctl *ctl) {
+    const char *base = evd_ctl_base_value(ctl, NULL);
+    if (base == NULL) return ask_for_gold_id(ctl);
+    return post(ctl, EVD_CTL_PATH_RETRACT_GOLD,
+                json_pack("{s:s, s:s}", "baseGold", base, "reason", evd_ctl_value(ctl, EVD_CTL_OPTION_REASON)));
 }
 
 const struct evd_ctl_verb evd_ctl_verb_task_retract = {
-    EVD_CTL_PROJECT_VERB("task retract", "", TEXT, 0, EVD_CTL_CHANGING, ON_TASK | EVD_CTL_TAKES(REASON)),
+    EVD_CTL_PROJECT_VERB("task retract", "", TEXT, 0, EVD_CTL_CHANGING | EVD_CTL_TAKES(BASE_VALUE),
+                         ON_TASK | EVD_CTL_TAKES(REASON)),
     .summary = "Take a study's gold out of exports, and reopen its task.",
-    .example = "evidencectl task retract --form $FORM --study $STUDY --reason 'Wrong paper'",
+    .details = "--base is the gold's id. Without it, the verb only names the current one.",
+    .example = "evidencectl task retract --form $FORM --study $STUDY --base $GOLD --reason 'Wrong paper'",
     .run = retract_gold,
 };
 

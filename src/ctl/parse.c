@@ -16,6 +16,7 @@ static const struct evd_ctl_option_row *row_of(enum evd_ctl_option option) {
 /* The first option of that name; EVD_CTL_OPTION_COUNT when there is none. */
 static enum evd_ctl_option option_named(struct evd_text name) {
     enum evd_ctl_option option = 0;
+    if (evd_text_equal(name, EVD_TEXT("base-version"))) return EVD_CTL_OPTION_BASE_VERSION; /* its former name */
     while (option < EVD_CTL_OPTION_COUNT && !evd_text_equal(evd_text_from(row_of(option)->name), name))
         option++;
     return option;

@@ -163,6 +163,8 @@ static void tell_refused(struct evd_ctl *ctl, const struct evd_ctl_answer *answe
     tell_errors(ctl, answer->json);
     if (strcmp(outcome, "CommandDigestMismatch") == 0)
         evd_ctl_add(ctl, "Omit --key to send a new command.");
+    else if (strcmp(outcome, "StaleBase") == 0 && ctl->base_source != NULL)
+        evd_ctl_add(ctl, "Nothing was changed. To replace what is there, give --base with %s.", ctl->base_source);
     else if (json_is_true(json_object_get(answer->json, "skippable")))
         evd_ctl_add(ctl, "Correct the file; or leave refused rows out with --skip-refused.");
     else if (strcmp(code, "openQuestion") == 0)

@@ -89,21 +89,27 @@ static enum evd_ctl_exit get_item(struct evd_ctl *ctl, const char *list, json_t 
     return EVD_CTL_DONE;
 }
 
-static json_int_t base_of(struct evd_ctl *ctl, const json_t *item, const char *member) {
-    int64_t given;
-    if (evd_text_to_i64(evd_text_from(evd_ctl_value(ctl, EVD_CTL_OPTION_BASE_VERSION)), &given)) return given;
-    return json_integer_value(json_object_get(item, member));
+/* Does the request give a member that the search already has? */
+static bool replaces_any(json_t *body, const json_t *search) {
+    const char *key;
+    json_t *value;
+    json_object_foreach(json_object_get(body, "details"), key, value) {
+        if (json_object_get(json_object_get(search, "details"), key) != NULL) return true;
+    }
+    return json_object_get(body, "source") != NULL || json_object_get(body, "sourceType") != NULL;
 }
 
 /* Takes `search`, whose members stay where no option replaces them. `id` is NULL for a new search. */
 static enum evd_ctl_exit send_search(struct evd_ctl *ctl, const char *id, json_t *search, const char *strategy) {
     bool is_stated = id != NULL && strcmp(evd_ctl_member(search, "origin"), "stated") == 0;
     const char *source = id == NULL ? ctl->operands[0] : evd_ctl_value(ctl, EVD_CTL_OPTION_SOURCE);
-    json_t *body =
-        json_pack("{ss* sI ss* ss* s{ss* ss* ss*}}", "searchId", id, "baseVersion", base_of(ctl, search, "version"),
-                  "source", source, "sourceType", evd_ctl_value(ctl, EVD_CTL_OPTION_SOURCE_TYPE), "details", "platform",
-                  evd_ctl_value(ctl, EVD_CTL_OPTION_PLATFORM), "searchedOn",
-                  evd_ctl_value(ctl, EVD_CTL_OPTION_SEARCHED_ON), "strategy", strategy);
+    json_t *body = json_pack("{ss* ss* ss* s{ss* ss* ss*}}", "searchId", id, "source", source, "sourceType",
+                             evd_ctl_value(ctl, EVD_CTL_OPTION_SOURCE_TYPE), "details", "platform",
+                             evd_ctl_value(ctl, EVD_CTL_OPTION_PLATFORM), "searchedOn",
+                             evd_ctl_value(ctl, EVD_CTL_OPTION_SEARCHED_ON), "strategy", strategy);
+    const json_int_t unasked = replaces_any(body, search) ? 0 : json_integer_value(json_object_get(search, "version"));
+    json_object_set_new(body, "baseVersion",
+                        json_integer(evd_ctl_base_or(ctl, unasked, "the search's version in `protocol show --json`")));
     (void)json_object_update_missing(json_object_get(body, "details"), json_object_get(search, "details"));
     static const char *const kept[] = {"source", "sourceType"};
     for (size_t i = 0; is_stated && i < EVD_COUNT_OF(kept); i++)
@@ -138,7 +144,7 @@ const struct evd_ctl_verb evd_ctl_verb_protocol_search = {
     EVD_CTL_PROJECT_VERB("protocol search", "SEARCH", ID, 1,
                          SEARCH_OPTIONS | EVD_CTL_TAKES(SOURCE) | EVD_CTL_TAKES(BASE_VERSION), 0),
     .summary = "Say when and how a search was run.",
-    .details = "SEARCH is an id from protocol show. Details that are not given stay as they are.",
+    .details = "SEARCH is an id from protocol show. Details that are not given stay. Replacing one needs --base.",
     .example = "evidencectl protocol search $SEARCH --platform Ovid --searched-on 2026-03-01 --strategy medline.txt",
     .run = describe,
 };
@@ -154,11 +160,7 @@ const struct evd_ctl_verb evd_ctl_verb_protocol_add_search = {
 };
 
 static enum evd_ctl_exit explain(struct evd_ctl *ctl) {
-    json_t *amendment;
-    enum evd_ctl_exit status = get_item(ctl, "amendments", &amendment);
-    if (status != EVD_CTL_DONE) return status;
-    json_int_t base = base_of(ctl, amendment, "reasonVersion");
-    json_decref(amendment);
+    const json_int_t base = evd_ctl_base_or(ctl, 0, "the amendment's reasonVersion in `protocol show --json`");
     return evd_ctl_post(ctl, EVD_CTL_PATH_EXPLAIN_AMENDMENT, NULL,
                         json_pack("{ss sI ss}", "amendmentId", evd_ctl_operand_id(ctl), "baseVersion", base, "reason",
                                   evd_ctl_value(ctl, EVD_CTL_OPTION_REASON)));

@@ -8,18 +8,28 @@
 
 #include "evidenced/base/limits.h"
 
-enum evd_ctl_exit evd_ctl_base(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id, const char *member,
-                               json_int_t *ret_base) {
+static enum evd_ctl_exit read_head(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id, json_int_t *ret_version,
+                                   bool *ret_is_published) {
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, path, id, NULL);
+    struct evd_ctl_answer response;
+    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    *ret_version = json_integer_value(json_object_get(response.json, "version"));
+    *ret_is_published = json_integer_value(json_object_get(response.json, "publishedVersion")) > 0;
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+enum evd_ctl_exit evd_ctl_publication_base(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id,
+                                           json_int_t *ret_base) {
     json_int_t base = (json_int_t)evd_ctl_number(ctl, EVD_CTL_OPTION_BASE_VERSION, 0);
-    if (base == 0) {
-        struct evd_ctl_call call = evd_ctl_call_of(ctl, path, id, NULL);
-        struct evd_ctl_answer response;
-        enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
-        if (status != EVD_CTL_DONE) return status;
-        base = json_integer_value(json_object_get(response.json, member));
-        evd_ctl_answer_done(&response);
-    }
-    ctl->repeat = evd_text_print(&ctl->arena, " --base-version %lld", (long long)base).bytes;
+    bool is_published = false;
+    enum evd_ctl_exit status = base == 0 ? read_head(ctl, path, id, &base, &is_published) : EVD_CTL_DONE;
+    if (status != EVD_CTL_DONE) return status;
+    if (is_published && !evd_ctl_has(ctl, EVD_CTL_OPTION_PREVIEW_DIGEST))
+        return evd_ctl_lacks_base(ctl, path == EVD_CTL_PATH_GET_FORM ? "the version that `form show` prints"
+                                                                     : "the version that `profile show` prints");
+    ctl->repeat = evd_text_print(&ctl->arena, " --base %lld", (long long)base).bytes;
     *ret_base = base;
     return EVD_CTL_DONE;
 }
@@ -91,11 +101,11 @@ static json_t *treatment_of(const struct evd_ctl *ctl) {
     const char *completed = evd_ctl_value(ctl, EVD_CTL_OPTION_POLICY);
     bool incomplete = evd_ctl_has(ctl, EVD_CTL_OPTION_UPDATE_INCOMPLETE),
          overrides = evd_ctl_has(ctl, EVD_CTL_OPTION_OVERRIDE_EARLIER),
-         asks = evd_ctl_has(ctl, EVD_CTL_OPTION_ASK_ADDITIONS);
-    if (completed == NULL && !incomplete && !overrides && !asks) return NULL;
+         asks = evd_ctl_has(ctl, EVD_CTL_OPTION_ASK_ADDITIONS), spares = evd_ctl_has(ctl, EVD_CTL_OPTION_NO_ADDITIONS);
+    if (completed == NULL && !incomplete && !overrides && !asks && !spares) return NULL;
     return json_pack("{s:s, s:s, s:b, s:o*}", "completed", completed == NULL ? "keepCounted" : completed, "incomplete",
                      incomplete ? "needsUpdating" : "keep", "overridesEarlier", overrides, "askAdditions",
-                     asks ? json_true() : NULL);
+                     asks || spares ? json_boolean(asks) : NULL);
 }
 
 /* NULL when there is none. */
@@ -158,17 +168,32 @@ enum evd_ctl_exit evd_ctl_publish(struct evd_ctl *ctl, enum evd_ctl_path path, c
                                               : EVD_CTL_DONE;
 }
 
+/* 0: none. The version of a shown form is a base only for that form. */
+static json_int_t base_in_file(struct evd_ctl *ctl, const json_t *file) {
+    const bool is_shown = strcmp(evd_ctl_member(file, "id"), evd_ctl_id(ctl, EVD_CTL_OPTION_FORM)) == 0;
+    const json_t *base = json_object_get(file, "baseVersion");
+    return json_integer_value(base == NULL && is_shown ? json_object_get(file, "version") : base);
+}
+
 static enum evd_ctl_exit edit_form(struct evd_ctl *ctl) {
     struct evd_text text;
-    json_int_t base = 0;
+    const bool is_dry = evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
     enum evd_ctl_exit status = evd_ctl_file_read_json(ctl, ctl->operands[0], EVD_LIMIT_STUDY_BATCH_BODY_BYTES, &text);
-    if (status == EVD_CTL_DONE) status = evd_ctl_base(ctl, EVD_CTL_PATH_GET_FORM, NULL, "version", &base);
     if (status != EVD_CTL_DONE) return status;
-    json_t *file = json_loadb(text.bytes, text.size_bytes, 0, NULL);
-    json_t *body = json_pack("{s:I, s:O*, s:b}", "baseVersion", base, "questions", json_object_get(file, "questions"),
-                             "dryRun", evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN));
+    json_t *file = json_loadb(text.bytes, text.size_bytes, 0, NULL), *questions = json_object_get(file, "questions");
+    json_int_t base = evd_ctl_base_or(ctl, base_in_file(ctl, file), NULL);
+    bool is_published;
+    if (base == 0 && is_dry)
+        status = read_head(ctl, EVD_CTL_PATH_GET_FORM, NULL, &base, &is_published);
+    else if (base == 0)
+        status = evd_ctl_lacks_base(ctl, "the version that you edited, or edit the output of `form show FORM --json`");
+    if (questions == NULL) questions = json_object_get(file, "draft");
+    if (status == EVD_CTL_DONE)
+        status =
+            evd_ctl_post(ctl, EVD_CTL_PATH_EDIT_FORM, NULL,
+                         json_pack("{s:I, s:O*, s:b}", "baseVersion", base, "questions", questions, "dryRun", is_dry));
     json_decref(file);
-    return evd_ctl_post(ctl, EVD_CTL_PATH_EDIT_FORM, NULL, body);
+    return status;
 }
 
 const struct evd_ctl_verb evd_ctl_verb_form_edit = {
@@ -176,7 +201,8 @@ const struct evd_ctl_verb evd_ctl_verb_form_edit = {
                          EVD_CTL_CHANGING | EVD_CTL_TAKES(BASE_VERSION) | EVD_CTL_TAKES(DRY_RUN), EVD_CTL_TAKES(FORM)),
     .summary = "Validate the questions in FILE and make them the form's draft.",
     .details =
-        "FILE is as for `form create`. Only its questions are read: see `form rename` and `stage set` for the rest.",
+        "FILE is the edited output of `form show --json`, whose version is the base. A file as for `form create` needs "
+        "\"baseVersion\" or --base. Only the questions change: see `form rename` and `stage set` for the rest.",
     .run = edit_form,
 };
 
@@ -226,7 +252,7 @@ const struct evd_ctl_verb evd_ctl_verb_profile_preview = {
 static enum evd_ctl_exit publish_profile(struct evd_ctl *ctl) {
     const char *id = evd_ctl_operand_id(ctl);
     json_int_t base = 0;
-    enum evd_ctl_exit status = evd_ctl_base(ctl, EVD_CTL_PATH_GET_PROFILE, id, "version", &base);
+    enum evd_ctl_exit status = evd_ctl_publication_base(ctl, EVD_CTL_PATH_GET_PROFILE, id, &base);
     return status == EVD_CTL_DONE ? evd_ctl_publish(ctl, EVD_CTL_PATH_PUBLISH_PROFILE, id, base, "publishedVersion")
                                   : status;
 }
@@ -238,6 +264,7 @@ const struct evd_ctl_verb evd_ctl_verb_profile_publish = {
                              EVD_CTL_TAKES(EXCLUSION_REASON),
                          0),
     .summary = "Publish a screening profile's draft.",
+    .details = "A later version needs --base or --preview-digest.",
     .run = publish_profile,
 };
 
@@ -246,14 +273,11 @@ static enum evd_ctl_exit revise_policy(struct evd_ctl *ctl) {
     if (status != EVD_CTL_DONE) return status;
     const char *form = evd_ctl_id(ctl, EVD_CTL_OPTION_FORM), *profile = evd_ctl_id(ctl, EVD_CTL_OPTION_PROFILE);
     int64_t version;
-    json_int_t base = 0;
+    const json_int_t base = evd_ctl_base_or(ctl, 0, NULL);
     if ((form == NULL) == (profile == NULL) || ctl->operand_count != 1 ||
         !evd_text_to_i64(evd_text_from(ctl->operands[0]), &version))
         return evd_ctl_misuse(ctl, "`policy set` takes a version number, and either --form or --profile.");
-    status = evd_ctl_base(ctl, form != NULL ? EVD_CTL_PATH_GET_FORM : EVD_CTL_PATH_GET_PROFILE, profile,
-                          "policyGeneration", &base);
-    if (status != EVD_CTL_DONE) return status;
-    if (base == 0) return EVD_CTL_FAIL(ctl, "Only versions after the first have a policy, and none is published.");
+    if (base == 0) return evd_ctl_lacks_base(ctl, "the policyGeneration that `form show` or `profile show` prints");
     return evd_ctl_follow(ctl, form != NULL ? EVD_CTL_PATH_REVISE_FORM_POLICY : EVD_CTL_PATH_REVISE_PROFILE_POLICY,
                           profile,
                           json_pack("{s:I, s:I, s:o}", "publishedVersion", (json_int_t)version, "baseGeneration", base,
@@ -269,7 +293,7 @@ const struct evd_ctl_verb evd_ctl_verb_policy_set = {
              EVD_CTL_TAKES(PROFILE) | EVD_CTL_TAKES(BASE_VERSION),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(POLICY),
     .summary = "Replace the policy of a published version of a form or profile.",
-    .example = "evidencectl policy set 2 --form $FORM --policy keepCounted",
+    .example = "evidencectl policy set 2 --form $FORM --policy keepCounted --base 1",
     .run = revise_policy,
 };
 

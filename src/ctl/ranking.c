@@ -36,14 +36,7 @@ const struct evd_ctl_verb evd_ctl_verb_stage_ranking = {
 
 /* Takes `body`. */
 static enum evd_ctl_exit publish(struct evd_ctl *ctl, enum evd_ctl_path path, json_t *body) {
-    json_int_t base = 0;
-    enum evd_ctl_exit status =
-        evd_ctl_base(ctl, EVD_CTL_PATH_GET_STAGE, evd_ctl_operand_id(ctl), "settingsVersion", &base);
-    if (status != EVD_CTL_DONE) {
-        json_decref(body);
-        return status;
-    }
-    json_object_set_new(body, "baseVersion", json_integer(base));
+    json_object_set_new(body, "baseVersion", json_integer(evd_ctl_base_or(ctl, 1, EVD_CTL_STAGE_BASE)));
     return evd_ctl_follow(ctl, path, evd_ctl_operand_id(ctl), body);
 }
 

@@ -241,7 +241,7 @@ static const char *external_stage(struct evd_recovery *run) {
     struct evd_ctl_call call = {0};
     if (run->status == EVD_CTL_DONE)
         run->status = evd_ctl_set_body(run->ctl, &call,
-                                       json_pack("{s:s, s:s, s:s*, s:s*, s:s*}", "name", run->name, "source",
+                                       json_pack("{s:s, s:s, s:s*, s:s*, s:s?}", "name", run->name, "source",
                                                  "external", "formId", run->form_id, "profileId", run->profile_id,
                                                  "requiresInclude", required_profile(run)));
     const json_t *created = evd_recovery_request(run, EVD_CTL_PATH_CREATE_STAGE, NULL, "", call.body);

@@ -171,52 +171,34 @@ const struct evd_ctl_verb evd_ctl_verb_prisma_steps = {
     .run = list_steps,
 };
 
-/* A command whose body names the current value of a view's member as its base. */
-struct change {
-    enum evd_ctl_path view, command;
-    const char *current, *base;
-};
-
-/* Takes `body`. */
-static enum evd_ctl_exit send_change(struct evd_ctl *ctl, struct change change, const char *id, json_t *body) {
-    struct evd_ctl_call call = evd_ctl_call_of(ctl, change.view, id, NULL);
-    struct evd_ctl_answer view;
-    enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &view);
-    if (status != EVD_CTL_DONE) {
-        json_decref(body);
-        return status;
-    }
-    json_t *current = json_object_get(view.json, change.current);
-    if (current != NULL) (void)json_object_set(body, change.base, current);
-    evd_ctl_answer_done(&view);
-    return evd_ctl_post(ctl, change.command, id, body);
-}
-
 static enum evd_ctl_exit set_source(struct evd_ctl *ctl) {
-    struct change change = {EVD_CTL_PATH_GET_IMPORT_SOURCE, EVD_CTL_PATH_SET_IMPORT_SOURCE, "version", "baseVersion"};
-    return send_change(ctl, change, evd_ctl_operand_id(ctl),
-                       json_pack("{ss ss*}", "sourceType", evd_ctl_value(ctl, EVD_CTL_OPTION_SOURCE_TYPE), "source",
-                                 evd_ctl_value(ctl, EVD_CTL_OPTION_SOURCE)));
+    const json_int_t base = evd_ctl_base_or(ctl, 0, "the current number above, after a look at `import show`");
+    return evd_ctl_post(ctl, EVD_CTL_PATH_SET_IMPORT_SOURCE, evd_ctl_operand_id(ctl),
+                        json_pack("{sI ss ss*}", "baseVersion", base, "sourceType",
+                                  evd_ctl_value(ctl, EVD_CTL_OPTION_SOURCE_TYPE), "source",
+                                  evd_ctl_value(ctl, EVD_CTL_OPTION_SOURCE)));
 }
 
 const struct evd_ctl_verb evd_ctl_verb_prisma_source = {
-    EVD_CTL_PROJECT_VERB("prisma source", "IMPORT", ID, 1, EVD_CTL_CHANGING | EVD_CTL_TAKES(SOURCE),
+    EVD_CTL_PROJECT_VERB("prisma source", "IMPORT", ID, 1,
+                         EVD_CTL_CHANGING | EVD_CTL_TAKES(SOURCE) | EVD_CTL_TAKES(BASE_VERSION),
                          EVD_CTL_TAKES(SOURCE_TYPE)),
     .summary = "Set the source type and name of an earlier import.",
     .run = set_source,
 };
 
 static enum evd_ctl_exit set_retrieval(struct evd_ctl *ctl) {
-    struct change change = {EVD_CTL_PATH_GET_STUDY, EVD_CTL_PATH_SET_RETRIEVAL, "retrieval", "baseStatus"};
-    return send_change(
-        ctl, change, NULL,
-        json_pack("{ss ss*}", "status", ctl->operands[0], "reason", evd_ctl_value(ctl, EVD_CTL_OPTION_REASON)));
+    const char *base = evd_ctl_base_value(ctl, "the study's status in the export retrieval.csv, as in --base sought");
+    return evd_ctl_post(ctl, EVD_CTL_PATH_SET_RETRIEVAL, NULL,
+                        json_pack("{ss ss* ss*}", "status", ctl->operands[0], "baseStatus", base, "reason",
+                                  evd_ctl_value(ctl, EVD_CTL_OPTION_REASON)));
 }
 
 const struct evd_ctl_verb evd_ctl_verb_retrieval = {
-    EVD_CTL_PROJECT_VERB("retrieval", "STATUS", TEXT, 1, EVD_CTL_CHANGING | EVD_CTL_TAKES(REASON),
-                         EVD_CTL_TAKES(STUDY)),
+    EVD_CTL_PROJECT_VERB("retrieval", "STATUS", TEXT, 1,
+                         EVD_CTL_CHANGING | EVD_CTL_TAKES(BASE_VALUE) | EVD_CTL_TAKES(REASON), EVD_CTL_TAKES(STUDY)),
     .summary = "Mark a study's full text as sought, retrieved or notRetrieved.",
+    .details = "To replace a status, give it as --base.",
     .run = set_retrieval,
 };
 

@@ -75,14 +75,13 @@ static enum evd_ctl_exit edit_profile(struct evd_ctl *ctl) {
     if (status != EVD_CTL_DONE) return status;
     json_t *body = json_loadb(text.bytes, text.size_bytes, 0, NULL);
     (void)json_object_del(body, "name");
-    if (json_object_get(body, "baseVersion") == NULL || evd_ctl_has(ctl, EVD_CTL_OPTION_BASE_VERSION)) {
-        json_int_t base = 0;
-        status = evd_ctl_base(ctl, EVD_CTL_PATH_GET_PROFILE, id, "version", &base);
-        (void)json_object_set_new(body, "baseVersion", json_integer(base));
+    const json_int_t base = evd_ctl_base_or(ctl, json_integer_value(json_object_get(body, "baseVersion")), NULL);
+    if (base == 0) {
+        json_decref(body);
+        return evd_ctl_lacks_base(ctl, "the version that `profile show` printed for the draft that you edited");
     }
-    if (status == EVD_CTL_DONE) return evd_ctl_post(ctl, EVD_CTL_PATH_EDIT_PROFILE, id, body);
-    json_decref(body);
-    return status;
+    (void)json_object_set_new(body, "baseVersion", json_integer(base));
+    return evd_ctl_post(ctl, EVD_CTL_PATH_EDIT_PROFILE, id, body);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_profile_edit = {
@@ -94,8 +93,7 @@ const struct evd_ctl_verb evd_ctl_verb_profile_edit = {
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(PROFILE) | EVD_CTL_TAKES(BASE_VERSION),
     .needs = EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(PROFILE),
     .summary = "Replace a profile's draft.",
-    .details = "FILE is as for `profile create`; its name is not read. A \"baseVersion\" in it is the default of "
-               "--base-version.",
+    .details = "FILE is as for `profile create`; its name is not read. It needs \"baseVersion\" or --base.",
     .run = edit_profile,
 };
 
@@ -232,8 +230,8 @@ static enum evd_ctl_exit overrule_outcome(struct evd_ctl *ctl) {
     }
     json_t *outcome = json_object_get(response.json, "outcome");
     json_object_set_new(body, "inputs", json_incref(json_object_get(outcome, "inputs")));
-    if (json_object_get(outcome, "adjudicationId") != NULL)
-        json_object_set(body, "baseDecision", json_object_get(outcome, "adjudicationId"));
+    const char *base = evd_ctl_base_value(ctl, "the study's adjudicationId in the export of outcomes");
+    if (base != NULL) json_object_set_new(body, "baseDecision", json_string(base));
     json_object_set_new(body, "overruleReason", json_string(evd_ctl_value(ctl, EVD_CTL_OPTION_REASON)));
     bool is_pending = outcome == NULL || strcmp(evd_ctl_member(outcome, "finalResult"), "Pending") == 0;
     evd_ctl_answer_done(&response);
@@ -243,10 +241,11 @@ static enum evd_ctl_exit overrule_outcome(struct evd_ctl *ctl) {
 }
 
 const struct evd_ctl_verb evd_ctl_verb_conflict_overrule = {
-    ON_ID("conflict overrule", "STAGE", 1, EVD_CTL_CHANGING | EVD_CTL_TAKES(EXCLUSION_REASON),
+    ON_ID("conflict overrule", "STAGE", 1,
+          EVD_CTL_CHANGING | EVD_CTL_TAKES(BASE_VALUE) | EVD_CTL_TAKES(EXCLUSION_REASON),
           EVD_CTL_TAKES(STUDY) | EVD_CTL_TAKES(DECISION) | EVD_CTL_TAKES(REASON)),
     .summary = "Overrule a study's screening outcome.",
-    .details = "It works also where the votes agree. They are kept.",
+    .details = "It works also where the votes agree. They are kept. To replace an adjudication, give its id as --base.",
     .run = overrule_outcome,
 };
 

@@ -6,9 +6,12 @@
 #include "evidenced/base/array.h"
 
 static enum evd_ctl_exit create(struct evd_ctl *ctl) {
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_ALL) && evd_ctl_has(ctl, EVD_CTL_OPTION_REQUIRES_INCLUDE))
+        return evd_ctl_misuse(ctl, "Give either --all or --requires-include.");
     json_t *body = json_pack("{s:s, s:s*, s:s*, s:s*}", "name", ctl->operands[0], "formId",
                              evd_ctl_id(ctl, EVD_CTL_OPTION_FORM), "profileId", evd_ctl_id(ctl, EVD_CTL_OPTION_PROFILE),
                              "requiresInclude", evd_ctl_id(ctl, EVD_CTL_OPTION_REQUIRES_INCLUDE));
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_ALL)) json_object_set_new(body, "requiresInclude", json_null());
     uint64_t timeout = evd_ctl_number(ctl, EVD_CTL_OPTION_SESSION_TIMEOUT, 0);
     uint64_t grace = evd_ctl_number(ctl, EVD_CTL_OPTION_SUSPENDED_GRACE, 0);
     if (timeout > 0) json_object_set_new(body, "sessionTimeoutMinutes", json_integer((json_int_t)timeout));
@@ -27,10 +30,11 @@ const struct evd_ctl_verb evd_ctl_verb_stage_create = {
     .most = 1,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(SESSION_TIMEOUT) |
              EVD_CTL_TAKES(SUSPENDED_GRACE) | EVD_CTL_TAKES(EXTERNAL) | EVD_CTL_TAKES(PROFILE) |
-             EVD_CTL_TAKES(REQUIRES_INCLUDE) | EVD_CTL_TAKES(ORDER),
+             EVD_CTL_TAKES(REQUIRES_INCLUDE) | EVD_CTL_TAKES(ORDER) | EVD_CTL_TAKES(ALL),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Create a stage and print its id.",
-    .details = "Reviewers fill in --form there, screen by --profile, or both.",
+    .details = "Reviewers fill in --form there, screen by --profile, or both. A stage without a profile follows the "
+               "last screening, unless it has --requires-include or --all.",
     .example = "evidencectl stage create 'Full text' --form $FORM",
     .run = create,
 };
@@ -76,10 +80,7 @@ static bool add_setting(struct evd_ctl *ctl, json_t *body, const char *setting) 
 }
 
 static enum evd_ctl_exit stage_set(struct evd_ctl *ctl) {
-    json_int_t base = 0;
-    enum evd_ctl_exit status =
-        evd_ctl_base(ctl, EVD_CTL_PATH_GET_STAGE, evd_ctl_operand_id(ctl), "settingsVersion", &base);
-    if (status != EVD_CTL_DONE) return status;
+    const json_int_t base = evd_ctl_base_or(ctl, 1, EVD_CTL_STAGE_BASE);
     json_t *body =
         json_pack("{s:I, s:[], s:b}", "baseVersion", base, "clear", "force", evd_ctl_has(ctl, EVD_CTL_OPTION_FORCE));
     const char *setting;
@@ -97,7 +98,7 @@ const struct evd_ctl_verb evd_ctl_verb_stage_set = {
     .summary = "Change a stage's settings.",
     .details = "The names are formId, profileId, requiresInclude, order, maxUnfinishedStudies, sessionTimeoutMinutes, "
                "suspendedGraceMinutes, target and cap. A cap needs a target beside it, and equals it unless given. "
-               "Lowering either needs --force.",
+               "Lowering either needs --force. Settings that were changed before need --base.",
     .example = "evidencectl stage set $STAGE --set target=3",
     .run = stage_set,
 };

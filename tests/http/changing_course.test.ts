@@ -243,7 +243,19 @@ test('a recheck reopens only the exclusions with its reason, until it is revised
     assert.equal((await review.admin.post(`${profile}/publications`, request)).json.errors[0].code, code);
   }
 
-  asAdmin(review, 'profile', 'publish', stage.profile, '--recheck', 'exclude', '--exclusion-reason', 'age');
+  const { version: seen } = await body(review.admin.get(profile));
+  asAdmin(
+    review,
+    'profile',
+    'publish',
+    stage.profile,
+    '--base',
+    `${seen}`,
+    '--recheck',
+    'exclude',
+    '--exclusion-reason',
+    'age',
+  );
   await idle(review);
   assert.deepEqual(await results(), ['Included', 'Pending', 'Excluded']);
   assert.deepEqual(await todo(review, ada), ['votes 1']);

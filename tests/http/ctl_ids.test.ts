@@ -49,10 +49,10 @@ test('a bare id means the same as --form, --profile or --stage', async (context)
   assert.match(run(`form publish ${form} --form ${form}`, 2), /takes one id/);
 
   write('form.json', definition('Daily dose'));
-  run(`form edit ${form} form.json`);
-  assert.match(run(`form publish ${form}`), /formVersion +2/);
-  run(`policy set ${form} 2 --policy needsUpdating`);
+  run(`form edit ${form} form.json --base 3`);
+  assert.match(run(`form publish ${form} --base 4`), /formVersion +2/);
+  run(`policy set ${form} 2 --policy needsUpdating --base 1`);
   assert.match(run('definition history'), /needsUpdating/);
-  assert.match(run(`policy set ${profile} 2 --policy needsUpdating`, 1), /Only versions after the first/);
+  assert.match(run(`policy set ${profile} 2 --policy needsUpdating --base 1`, 3), /publishedVersion/);
   run(`policy set ${form} --policy needsUpdating`, 2);
 });

@@ -231,7 +231,10 @@ test('retracted gold leaves the export and keeps its history', async () => {
   );
   assert.deepEqual(await approve(review), { approved: 0, differing: 0, skipped: 1 });
   await made.change(1);
-  asAdmin(review, 'task', 'retract', '--study', review.studies[1]!, '--reason', 'Both withdrew');
+  const retracting = ['task', 'retract', '--study', review.studies[1]!, '--reason', 'Both withdrew'];
+  const seen: string = (await body(admin.get(`${taskPath(review, review.studies[1])}/gold`))).goldId;
+  assert.throws(() => asAdmin(review, ...retracting), new RegExp(`Nothing was changed.*${seen}`));
+  asAdmin(review, ...retracting, '--base', seen);
   assert.deepEqual([await made.states(), await made.states(earlier)], [[], ['0 current', '1 current']]);
   assert.deepEqual((await made.manifest()).gold!.leftOut, { ...none, retracted: 2 });
   await verified(review);

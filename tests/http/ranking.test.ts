@@ -150,12 +150,13 @@ test('inclusions come first, the test allows stopping, and every reader agrees o
         token,
       ]);
   writeFileSync(token, admin.token, { mode: 0o600 });
-  assert.match(run('reopen-screening'), /succeeded/);
+  const base = async () => `--base=${(await body(admin.get(path))).settingsVersion}`;
+  assert.match(run('reopen-screening', await base()), /succeeded/);
   await expectFlow(review, { excluded_automatic: 0, dbr_awaiting_screening: 18 });
   assert.deepEqual([await setAside(), (await body(admin.get(`${path}/progress`))).studies], [0, 41]);
   assert.equal(await setAside(`?asOf=${asOf}`), 18);
   await ranked(screening);
-  assert.match(run('close-screening', '--force'), /succeeded.*Screening is closed/s);
+  assert.match(run('close-screening', '--force', await base()), /succeeded.*Screening is closed/s);
   assert.match(run('ranking'), /although .* did not indicate a recall of at least 95%/);
   assert.match(run('ranking', '--curve'), /23 +6\n$/);
   await body(admin.finish(`${path}/complete`, { body: {} }));

@@ -359,7 +359,9 @@ test('evidencectl manages profiles, batches, claims and conflicts', async () => 
     /StaleBase/,
   );
   assert.throws(() => ctl(`profile edit ${profile} examples/profile.json --base-version 1`), /StaleBase/);
-  ctl(`profile edit ${profile} -`, JSON.stringify({ name: 'As for profile create', definition: single }));
+  const asCreated = JSON.stringify({ name: 'As for profile create', definition: single });
+  assert.throws(() => ctl(`profile edit ${profile} -`, asCreated), /Nothing was changed/);
+  ctl(`profile edit ${profile} - --base 2`, asCreated);
   assert.match(ctl(`profile show ${profile}`), /single/);
   assert.match(ctl('profile list'), /Title and abstract/);
   ctl('highlights set -', JSON.stringify({ baseVersion: 0, include: ['random*'] }));

@@ -198,11 +198,11 @@ test('evidencectl changes a form and completes its stage', async () => {
     assert.equal(result.status, status, `${line}: ${result.error}`);
     assert.match(result.out + result.error, expected);
   };
-  await run(`form edit ${file} --form ${form}`, new RegExp(form));
+  await run(`form edit ${file} --form ${form} --base 3`, new RegExp(form));
   await run(`form diff 1 --form ${form}`, /randomised +removed/);
   await run(`form preview ${form}`, /impact.completed +1/);
   await run(
-    `form publish --form ${form} --policy needsUpdating --map-option blinding/single=yes`,
+    `form publish --form ${form} --base 5 --policy needsUpdating --map-option blinding/single=yes`,
     /formVersion {2}2\npublication succeeded/,
   );
   await run(`operation impact ${(await settled(review)).id}`, new RegExp(`${review.studies[0]} .* completed +1`));
@@ -210,7 +210,7 @@ test('evidencectl changes a form and completes its stage', async () => {
   await run('stage fold off', /succeeded/);
   await run(`stage progress ${stage}`, /foldOff/);
   await run(`stage complete ${stage}`, /needsUpdating.*NotReady/s, 3);
-  await run(`policy set 2 --form ${form} --policy keepCounted`, /changed +1/);
+  await run(`policy set 2 --form ${form} --policy keepCounted --no-additions --base 1`, /changed +1/);
   await run(`stage set ${stage} --set target=3 --set maxUnfinishedStudies=4 --set profileId=`, /succeeded/);
   await run(`stage rename ${stage} Renamed`, new RegExp(stage));
   await run(`stage complete ${stage}`, /belowTarget +1/);
