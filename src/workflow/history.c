@@ -111,6 +111,15 @@ static void want_settings(struct evd_call *call, struct evd_stage_rules *rules, 
     EVD_WANT(call, SETTINGS_VERSION, evd_settings_version_id(call->ids.project, stage, seq), &rules->settings);
 }
 
+/* A stamp after all records stands for the present, which omits them even before a stage has recorded that. */
+static bool kept_excluded(const struct evd_stage *const *stages, size_t count, evd_stamp stamp) {
+    if (stamp >= (evd_stamp)INT64_MAX - 1) return false;
+    for (size_t i = 0; i < count; i++)
+        if (stages[i]->omits_excluded_since != 0 && stages[i]->omits_excluded_since <= evd_stamp_ms(stamp))
+            return false;
+    return true;
+}
+
 const struct evd_workflow *evd_workflow_at(struct evd_call *call, evd_stamp stamp) {
     struct evd_workflow *workflow = EVD_NEW(evd_call_arena(call), struct evd_workflow);
     const struct evd_stage *const *stages;
@@ -119,6 +128,7 @@ const struct evd_workflow *evd_workflow_at(struct evd_call *call, evd_stamp stam
     size_t live = evd_reader_scan_all(
         call, (struct evd_scan){.index = EVD_INDEX_stages, .limit = EVD_LIMIT_PAGE_DEFAULT}, &stages);
     size_t count = live + evd_deleted_since(call, stamp, &deleted);
+    workflow->keeps_excluded = kept_excluded(stages, live, stamp);
     workflow->stages = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_stage_rules, count);
     for (size_t i = 0; i < count; i++) {
         if (i < live)

@@ -187,6 +187,7 @@ static void pin_forms_and_stages(void) {
     house.stage = ids.stage = id_in(pin(&evd_command_create_stage, ids, house.admin, body,
                                         "get membership 1\n"
                                         "get commandLedger 1\n"
+                                        "scan stage 0\n"
                                         "get form 1\n"
                                         "scan stage 0\n"
                                         "insert commandLedger 1\n"

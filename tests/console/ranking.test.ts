@@ -41,10 +41,12 @@ test('screening stops by the test, and can be reopened; a broken chain is repair
     abstracts = await Screening.add(unchained, { agreement: { mode: 'single' } });
   await abstracts.decide(await unchained.member('reviewer'), unchained.studies[0]!, 'exclude');
   const lead = await newProfile(browser);
-  await lead.goto(`${daemon.api}/app/#/projects/${unchained.project}/prisma?token=${unchained.admin.token}`);
-  await sees(lead, 'still count in a form');
+  await lead.goto(
+    `${daemon.api}/app/#/projects/${unchained.project}/stages/${unchained.stage}?token=${unchained.admin.token}`,
+  );
+  await sees(lead, 'may extract them in vain');
   await audit(lead, 'chain-repair');
   await click(lead, 'Take only included studies');
-  await lead.getByText('still count in a form').waitFor({ state: 'detached' });
+  await lead.getByText('may extract them in vain').waitFor({ state: 'detached' });
   assert.deepEqual(faults, []);
 });

@@ -224,7 +224,9 @@ const CASES: Record<TodoKind, Case | null> = {
   findings: {
     async arrange() {
       const { review } = await finalised();
-      await body(review.admin.post(`${review.path}/stages`, { name: 'Unscreened', formId: review.form }));
+      await body(
+        review.admin.post(`${review.path}/stages`, { name: 'Unscreened', formId: review.form, requiresInclude: null }),
+      );
       await idle(review);
       await body(
         review.admin.post(`${review.path}/studies/${review.studies[0]}/retrieval`, { status: 'notRetrieved' }),

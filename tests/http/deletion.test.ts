@@ -152,7 +152,9 @@ test('deleting a stage, profile or form leaves earlier exports as they were', as
     { review } = made,
     { admin, path } = review;
   await made.vote(1, 'exclude');
-  const unchained = await body(admin.post(`${path}/stages`, { name: 'Unchained', formId: review.form }));
+  const unchained = await body(
+    admin.post(`${path}/stages`, { name: 'Unchained', formId: review.form, requiresInclude: null }),
+  );
   const spare = await review.addForm(),
     screening = await Screening.add(review, single);
   const before = await archive(review),

@@ -19,7 +19,7 @@ after(() => daemon.done());
 
 const methods = async ({ admin, path }: Review) => (await admin.get(`${path}/exports/methods.txt`)).text;
 
-test('the flow warns while a form takes a study that a later stage excludes', async () => {
+test('the flow has no warning about an excluded study that a form takes, because no result has it', async () => {
   const chain = await Chain.ready(daemon, 1),
     { review, abstracts, fullText, ada } = chain,
     study = review.studies[0]!;
@@ -27,10 +27,7 @@ test('the flow warns while a form takes a study that a later stage excludes', as
   await body(fullText.decide(ada, study, 'exclude'));
   assert.equal((await expectFlow(review, { dbr_excluded: 1 })).warnings, undefined);
   await operate(review, `stages/${review.stage}/settings`, { baseVersion: 2, requiresInclude: abstracts.profile });
-  assert.match(
-    (await expectFlow(review, { dbr_excluded: 1 })).warnings![0]!,
-    /still count in a form and its results: 1\./,
-  );
+  assert.equal((await expectFlow(review, { dbr_excluded: 1 })).warnings, undefined);
 });
 
 test('Maybes alone can be a conflict, which is no disagreement', async () => {

@@ -347,13 +347,18 @@ test('import undo, the completion and deletion of stages, and blinding leave the
   await made.vote(1, 'exclude');
   const final = await everything();
 
-  const { id: stage } = await posted(admin, `${path}/stages`, { name: 'Every study', formId: review.form });
+  const { id: stage } = await posted(admin, `${path}/stages`, {
+    name: 'Every study',
+    formId: review.form,
+    requiresInclude: null,
+  });
   await settled(review);
   const during = await now(review),
     widened = await everything();
   assert.deepEqual(
     [final, widened].map((texts) => cells(texts.at(-1)!, 'Study').length),
-    [2, 3],
+    [2, 2],
+    'the excluded study stays out',
   );
   assert.equal(
     (await body(admin.ask('DELETE', `${path}/stages/${stage}`, { headers: { Prefer: 'wait=30' } }))).status,

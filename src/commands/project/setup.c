@@ -45,7 +45,11 @@ struct evd_outcome evd_setup_refuse(struct evd_call *call, const struct evd_setu
 }
 
 evd_uuid evd_setup_write_profile(struct evd_call *call, const struct evd_stage *stage,
-                                 struct evd_profile_definition *definition) {
+                                 const struct evd_profile_definition *given, bool follows_screening) {
+    struct evd_profile_definition *definition = EVD_CHANGE(call, profile_definition, given);
+    definition->agreement = EVD_CHANGE(call, agreement, given->agreement);
+    if (definition->agreement->unsure_is_conflict_presence != EVD_GIVEN)
+        definition->agreement->unsure_is_conflict |= follows_screening;
     struct evd_profile profile = {.base.id = evd_made_id("profile", call->ids.project, stage->base.id, 0),
                                   .base.project_id = call->ids.project,
                                   .name = stage->name,
@@ -110,7 +114,8 @@ void evd_setup_write(struct evd_call *call, const struct evd_setup_request *setu
                                                 .session_timeout_minutes = EVD_DEFAULT_TIMEOUT_MINUTES,
                                                 .suspended_grace_minutes = EVD_DEFAULT_GRACE_MINUTES};
         if (given->profile != NULL)
-            settings.profile = last_profile = evd_setup_write_profile(call, &stage, given->profile);
+            settings.profile = last_profile =
+                evd_setup_write_profile(call, &stage, given->profile, !evd_uuid_is_nil(last_profile));
         if (given->form != NULL) settings.form = write_form(call, given, i, &published);
         EVD_INSERT_RECORD(call, stage, &stage);
         EVD_INSERT_RECORD(call, settings_version, &settings);

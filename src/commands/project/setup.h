@@ -19,8 +19,11 @@ evd_uuid evd_setup_form_id(const struct evd_call *call, size_t at);
 /** ValidationFailed, with pointers below `/profile`. NULL is valid. */
 struct evd_outcome evd_setup_refuse_profile(struct evd_call *call, const struct evd_profile_definition *definition);
 
-/** Inserts a new stage's profile, published as version 1, and returns its id. */
+/**
+ * Inserts a new stage's profile, published as version 1, and returns its id. If the stage follows another screening, it
+ * assesses full texts, so by default Maybes alone include no study.
+ */
 evd_uuid evd_setup_write_profile(struct evd_call *call, const struct evd_stage *stage,
-                                 struct evd_profile_definition *definition);
+                                 const struct evd_profile_definition *given, bool follows_screening);
 
 #endif

@@ -2,9 +2,10 @@
  * A stage's settings: the first version, written with the stage, and later ones.
  */
 #include "commands/project/setup.h"
+#include "commands/stage/omission.h"
 #include "commands/support.h"
 #include "evidenced/domain/screening/ranking.h"
-#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
@@ -23,6 +24,7 @@ struct settings_change {
     const struct evd_stage *const *siblings; /* the project's other stages; read only for a new stage */
     size_t sibling_count;
     bool creates_profile;
+    bool lacks_last_screening; /* a new stage would follow it, but the screening branches */
     bool clears_unknown_member;
 };
 
@@ -125,6 +127,26 @@ static bool has_published_form(const struct settings_change *change) {
     return change->form != NULL && change->form->published_seq > 0;
 }
 
+static bool follows_screening(const struct evd_create_stage_request *request) {
+    return request->requires_include_presence == EVD_OMITTED && evd_uuid_is_nil(request->profile) &&
+           request->new_profile == NULL;
+}
+
+static void require_last_screening(struct evd_call *call, struct settings_change *change) {
+    struct evd_screening_sequence order;
+    change->workflow = evd_workflow_read(call);
+    change->lacks_last_screening =
+        !evd_screening_sequence_init(&order, change->workflow, evd_uuid_nil(), evd_uuid_nil());
+    change->settings.requires_include = evd_screening_sequence_last(&order);
+}
+
+static struct evd_outcome branching_refusal(void) {
+    struct evd_outcome refusal = evd_refused(
+        EVD_REASON_ADMISSION, EVD_TEXT("The screening stages are not in one order, so none of them is the last."));
+    refusal.advice = "Name a profile in `requiresInclude`, or send null to take every study.";
+    return refusal;
+}
+
 static void create_read(struct evd_call *call) {
     const struct evd_create_stage_request *request = call->request;
     struct settings_change *change = EVD_CALL_STATE(call, settings_change);
@@ -138,23 +160,26 @@ static void create_read(struct evd_call *call) {
         .order = request->order,
         .session_timeout_minutes = given_or(request->session_timeout_minutes, EVD_DEFAULT_TIMEOUT_MINUTES),
         .suspended_grace_minutes = given_or(request->suspended_grace_minutes, EVD_DEFAULT_GRACE_MINUTES)};
+    if (follows_screening(request)) require_last_screening(call, change);
     want_bindings(call, change);
     evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_stages, .limit = MOST_STAGES}, &change->siblings,
                     &change->sibling_count);
     change->creates_profile = request->new_profile != NULL;
-    if (has_published_form(change) || change->profile != NULL || change->creates_profile)
+    if (change->workflow == NULL && (has_published_form(change) || change->profile != NULL || change->creates_profile))
         change->workflow = evd_workflow_read(call);
 }
 
 static struct evd_outcome create_refuse(struct evd_call *call) {
     const struct evd_create_stage_request *request = call->request;
-    if (((const struct settings_change *)call->state)->sibling_count == MOST_STAGES)
+    const struct settings_change *change = call->state;
+    if (change->sibling_count == MOST_STAGES)
         return evd_size_exceeded(evd_call_arena(call), MOST_STAGES, "stages in a project");
     if (evd_text_is_blank(request->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
     if (request->new_profile != NULL && !evd_uuid_is_nil(request->profile))
         return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("Give either new criteria or existing ones, not both."));
+    if (change->lacks_last_screening) return branching_refusal();
     struct evd_outcome outcome = evd_setup_refuse_profile(call, request->new_profile);
-    return outcome.code == EVD_OK ? refuse_bindings(call, call->state) : outcome;
+    return outcome.code == EVD_OK ? refuse_bindings(call, change) : outcome;
 }
 
 /*
@@ -173,7 +198,10 @@ static void create_derive(struct evd_call *call) {
         stage.fold_off = change->siblings[0]->fold_off;
         stage.pending_off = change->siblings[0]->pending_off;
     }
-    if (change->creates_profile) change->settings.profile = evd_setup_write_profile(call, &stage, request->new_profile);
+    evd_stage_omit_excluded(call, &stage);
+    if (change->creates_profile)
+        change->settings.profile =
+            evd_setup_write_profile(call, &stage, request->new_profile, change->required != NULL);
     EVD_INSERT_RECORD(call, stage, &stage);
     write_settings(call, change, NULL);
     if (has_published_form(change)) (void)evd_reevaluation_begin(call, stage.base.id);
@@ -271,7 +299,9 @@ static void publish_derive(struct evd_call *call) {
     struct settings_change *change = call->state;
     write_settings(call, change, request->capacity);
     bool notifies = request->capacity != NULL || changes_work(change->old->settings, &change->settings);
-    evd_settings_activate(call, change->old->stage, (struct evd_text){0}, notifies);
+    struct evd_stage *stage = EVD_CHANGE(call, stage, change->old->stage);
+    evd_stage_omit_excluded(call, stage);
+    evd_settings_activate(call, stage, (struct evd_text){0}, notifies);
 }
 
 const struct evd_command evd_command_publish_stage_settings = {

@@ -1,123 +1,90 @@
 /* Where one study is in the PRISMA flow. */
 #include "evidenced/domain/flow/flow.h"
 #include "evidenced/domain/screening/screening.h"
-#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/domain/studies/origin.h"
 
-static bool is_same(const struct evd_profile *a, const struct evd_profile *b) {
-    return a == NULL || b == NULL ? a == b : evd_uuid_equal(a->base.id, b->base.id);
+static evd_uuid id_of(const struct evd_profile *profile) {
+    return profile == NULL ? evd_uuid_nil() : profile->base.id;
 }
 
-static bool is_chosen(const struct evd_flow_rules *rules, const struct evd_profile *profile) {
-    for (size_t i = 0; i < rules->count; i++)
-        if (is_same(rules->profiles[i].head, profile)) return true;
-    return false;
-}
-
-/* Append the profile whose stages require `previous` (NULL: nothing), if any. False when there are several. */
-static bool choose_next(struct evd_flow_rules *rules, const struct evd_workflow *workflow,
-                        const struct evd_profile *previous, const struct evd_profile *except) {
-    const struct evd_profile *next = NULL;
-    for (size_t i = 0; i < workflow->count; i++) {
-        const struct evd_profile *profile = workflow->stages[i].profile;
-        if (profile == NULL || !is_same(workflow->stages[i].required, previous) || is_same(profile, except) ||
-            is_chosen(rules, profile))
-            continue;
-        if (next != NULL && !is_same(next, profile)) return false;
-        next = profile;
-    }
-    if (next != NULL && rules->count < EVD_LIMIT_SUMMARY_FORMS) rules->profiles[rules->count++].head = next;
-    return true;
+static const struct evd_profile *head_in_stages(const struct evd_workflow *workflow, evd_uuid id) {
+    for (size_t i = 0; i < workflow->count; i++)
+        if (evd_uuid_equal(id_of(workflow->stages[i].profile), id)) return workflow->stages[i].profile;
+    return NULL;
 }
 
 bool evd_flow_rules_init(struct evd_flow_rules *rules, const struct evd_workflow *workflow,
                          const struct evd_profile *screening, const struct evd_profile *eligibility) {
-    *rules = (struct evd_flow_rules){
-        .workflow = workflow, .profiles = {{.head = screening}}, .count = screening == NULL ? 0 : 1};
-    if (screening == NULL && !choose_next(rules, workflow, NULL, eligibility)) return false;
-    rules->screens = rules->count > 0;
-    if (eligibility != NULL) rules->profiles[rules->count++].head = eligibility;
-    for (size_t i = 0; eligibility == NULL && i < rules->count; i++)
-        if (!choose_next(rules, workflow, rules->profiles[i].head, NULL)) return false;
-    return true;
-}
-
-static struct evd_flow_result screen(const struct evd_flow_profile *profile, const struct evd_study *study,
-                                     bool is_full_text, struct evd_arena *arena) {
-    struct evd_flow_result result = {.key = is_full_text ? EVD_FLOW_UNASSESSED : EVD_FLOW_UNSCREENED};
-    const struct evd_profile_summary *entry = evd_screening_find(study, profile->head->base.id);
-    if (!evd_screening_has_begun(entry)) return result;
-    const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile->head, arena);
-    if (outcome->final.value == EVD_SCREENING_INCLUDED) result.key = EVD_FLOW_INCLUDED;
-    if (outcome->final.value != EVD_SCREENING_EXCLUDED) return result;
-    result.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_SCREENED_OUT;
-    result.reason = evd_screening_reason_label(entry, profile->head, profile->versions);
-    if (evd_study_is_as_imported(study)) result.reason = study->origin->reason;
-    return result;
+    struct evd_screening_sequence order;
+    const bool has_order = evd_screening_sequence_init(&order, workflow, id_of(screening), id_of(eligibility));
+    *rules = (struct evd_flow_rules){.workflow = workflow, .screens = order.screens};
+    for (size_t i = 0; i < order.count; i++) {
+        const struct evd_profile *head = head_in_stages(workflow, order.profiles[i]);
+        if (evd_uuid_equal(order.profiles[i], id_of(screening))) head = screening;
+        if (evd_uuid_equal(order.profiles[i], id_of(eligibility))) head = eligibility;
+        if (head == NULL) return false; /* the store lacks a stage's profile */
+        rules->profiles[rules->count++].head = head;
+    }
+    return has_order;
 }
 
 static bool has_votes(const struct evd_flow_profile *profile, const struct evd_study *study) {
     return evd_screening_has_begun(evd_screening_find(study, profile->head->base.id));
 }
 
-/* Did a later profile that requires this one get the study through another stage, which does not? */
-static bool is_bypassed(const struct evd_flow_rules *rules, size_t at, const struct evd_study *study,
-                        const struct evd_position_facts *facts, struct evd_arena *arena) {
-    const struct evd_workflow *workflow = rules->workflow;
-    for (const struct evd_flow_profile *later = &rules->profiles[at + 1]; later < rules->profiles + rules->count;
-         later++) {
-        if (!has_votes(later, study) ||
-            !evd_position_counts(evd_position_for_profile(workflow, later->head->base.id, facts, arena)))
-            continue;
-        for (size_t i = 0; i < workflow->count; i++)
-            if (is_same(workflow->stages[i].profile, later->head) &&
-                evd_chain_contains(workflow, workflow->stages[i].settings, rules->profiles[at].head->base.id, arena))
-                return true;
-    }
-    return false;
-}
-
-/* The chain of a profile's stages may have profiles that were not chosen for the flow. */
-static struct evd_flow_result pass(const struct evd_flow_rules *rules, size_t at, const struct evd_study *study,
-                                   const struct evd_position_facts *facts, struct evd_arena *arena) {
-    const struct evd_flow_profile *profile = &rules->profiles[at];
-    bool is_full_text = at > 0 || !rules->screens;
-    enum evd_position position = evd_position_for_profile(rules->workflow, profile->head->base.id, facts, arena);
-    struct evd_flow_result result = {.key = EVD_FLOW_NOT_RETRIEVED};
-    if (position == EVD_POSITION_EXCLUDED) result.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_SCREENED_OUT;
-    if (position == EVD_POSITION_WAITING) result.key = is_full_text ? EVD_FLOW_UNASSESSED : EVD_FLOW_UNSCREENED;
-    if (position == EVD_POSITION_SET_ASIDE) /* at a later step, the record already counts as screened */
-        result = (struct evd_flow_result){.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_AUTOMATION,
-                                          .reason = EVD_TEXT(EVD_SET_ASIDE_LABEL),
-                                          .is_set_aside = true};
-    if (evd_position_counts(position)) result = screen(profile, study, is_full_text, arena);
-    if (result.key != EVD_FLOW_INCLUDED && is_bypassed(rules, at, study, facts, arena))
-        return (struct evd_flow_result){.key = EVD_FLOW_INCLUDED};
-    return result;
-}
-
-/* Where the study would be if nobody had removed it. */
-static struct evd_flow_result follow(const struct evd_flow_rules *rules, const struct evd_study *study,
-                                     struct evd_arena *arena) {
+/* Where the study would stop if nobody had removed it. */
+static struct evd_screening_stop stop_of(const struct evd_flow_rules *rules, const struct evd_study *study,
+                                         struct evd_arena *arena) {
     struct evd_study present = *study;
     present.removed = NULL;
     const struct evd_position_facts facts = evd_position_facts_of(rules->workflow, &present, arena);
-    struct evd_flow_result result = {.key = rules->count == 0 ? EVD_FLOW_UNSCREENED : EVD_FLOW_INCLUDED};
-    size_t at = 0;
-    if (rules->screens) result = pass(rules, at++, study, &facts, arena);
-    if (result.key != EVD_FLOW_INCLUDED) return result;
-    if (facts.is_not_retrieved) result.key = EVD_FLOW_NOT_RETRIEVED;
-    if (study->retrieval.value == EVD_RETRIEVAL_SOUGHT && at == rules->count) result.key = EVD_FLOW_UNASSESSED;
-    while (at < rules->count && result.key == EVD_FLOW_INCLUDED)
-        result = pass(rules, at++, study, &facts, arena);
+    evd_uuid voted[EVD_LIMIT_SUMMARY_FORMS], included[EVD_LIMIT_SUMMARY_FORMS], excluded[EVD_LIMIT_SUMMARY_FORMS];
+    struct evd_position_facts results = {
+        .voted_under.items = voted, .included_by.items = included, .excluded_by.items = excluded};
+    struct evd_screening_sequence order = {.count = rules->count, .screens = rules->screens};
+    for (size_t i = 0; i < rules->count; i++) {
+        const struct evd_profile *head = rules->profiles[i].head;
+        const evd_uuid id = order.profiles[i] = head->base.id;
+        if (!has_votes(&rules->profiles[i], study)) continue;
+        const int result = evd_screening_evaluate(evd_screening_find(study, id), head, arena)->final.value;
+        voted[results.voted_under.count++] = id;
+        if (result == EVD_SCREENING_INCLUDED) included[results.included_by.count++] = id;
+        if (result == EVD_SCREENING_EXCLUDED) excluded[results.excluded_by.count++] = id;
+    }
+    return evd_screening_sequence_follow(&order, rules->workflow, &facts, &results, arena);
+}
+
+static struct evd_text exclusion_reason(const struct evd_flow_profile *profile, const struct evd_study *study) {
+    if (evd_study_is_as_imported(study)) return study->origin->reason;
+    return evd_screening_reason_label(evd_screening_find(study, profile->head->base.id), profile->head,
+                                      profile->versions);
+}
+
+static struct evd_flow_result follow(const struct evd_flow_rules *rules, const struct evd_study *study,
+                                     struct evd_arena *arena) {
+    if (rules->count == 0) return (struct evd_flow_result){.key = EVD_FLOW_UNSCREENED};
+    const struct evd_screening_stop stop = stop_of(rules, study, arena);
+    const bool is_full_text = stop.step > 0 || !rules->screens;
+    const bool awaits_report = study->retrieval.value == EVD_RETRIEVAL_SOUGHT && !is_full_text;
+    struct evd_flow_result result = {.key = EVD_FLOW_NOT_RETRIEVED};
+    if (stop.position == EVD_POSITION_OPEN) result.key = awaits_report ? EVD_FLOW_UNASSESSED : EVD_FLOW_INCLUDED;
+    if (stop.position == EVD_POSITION_WAITING) result.key = is_full_text ? EVD_FLOW_UNASSESSED : EVD_FLOW_UNSCREENED;
+    if (stop.position == EVD_POSITION_EXCLUDED) result.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_SCREENED_OUT;
+    if (stop.position == EVD_POSITION_EXCLUDED && stop.is_by_votes)
+        result.reason = exclusion_reason(&rules->profiles[stop.step], study);
+    if (stop.position == EVD_POSITION_SET_ASIDE) /* at a later step, the record already counts as screened */
+        result = (struct evd_flow_result){.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_AUTOMATION,
+                                          .reason = EVD_TEXT(EVD_SET_ASIDE_LABEL),
+                                          .is_set_aside = true};
     return result;
 }
 
-static bool is_in_a_form(const struct evd_workflow *workflow, const struct evd_study *study, struct evd_arena *arena) {
+static bool is_in_results(const struct evd_workflow *workflow, const struct evd_study *study, struct evd_arena *arena) {
     const struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
     for (const struct evd_stage_rules *rules = workflow->stages; rules < workflow->stages + workflow->count; rules++)
         if (!evd_uuid_is_nil(rules->settings->form) &&
-            evd_position_counts(evd_position_in_stage_form(workflow, rules, &facts, arena)))
+            evd_position_counts(evd_position_in_results(workflow, rules->settings->form, &facts, arena)))
             return true;
     return false;
 }
@@ -127,7 +94,7 @@ struct evd_flow_result evd_flow_classify(const struct evd_flow_rules *rules, con
     struct evd_flow_result result = follow(rules, study, arena);
     bool is_dropped =
         result.key != EVD_FLOW_INCLUDED && result.key != EVD_FLOW_UNSCREENED && result.key != EVD_FLOW_UNASSESSED;
-    result.is_still_extracted = is_dropped && is_in_a_form(rules->workflow, study, arena);
+    result.is_still_extracted = is_dropped && is_in_results(rules->workflow, study, arena);
     if (study->removed == NULL) return result;
     bool was_screened = false;
     for (size_t i = 0; i < rules->count; i++)

@@ -40,8 +40,7 @@ struct evd_position_facts evd_position_facts_of(const struct evd_workflow *workf
     return facts;
 }
 
-/* What one profile alone makes of the study. A nil profile requires nothing. */
-static enum evd_position result_of(const struct evd_position_facts *facts, evd_uuid profile) {
+enum evd_position evd_position_by_result(const struct evd_position_facts *facts, evd_uuid profile) {
     if (evd_uuid_is_nil(profile) || evd_uuids_contain(facts->included_by, profile)) return EVD_POSITION_OPEN;
     return evd_uuids_contain(facts->excluded_by, profile) ? EVD_POSITION_EXCLUDED : EVD_POSITION_WAITING;
 }
@@ -59,7 +58,7 @@ struct search {
 /* Is there a chain from this profile upwards on which every result is at least `search->least`? */
 static bool has_chain(struct search *search, evd_uuid profile) {
     if (evd_uuid_is_nil(profile)) return true;
-    if (result_of(search->facts, profile) < search->least) return false;
+    if (evd_position_by_result(search->facts, profile) < search->least) return false;
     bool is_used = false;
     for (size_t i = 0; i < search->workflow->count; i++) {
         const struct evd_settings_version *settings = search->workflow->stages[i].settings;
@@ -98,7 +97,7 @@ static enum evd_position position_of(const struct evd_workflow *workflow, const 
     assert(rules->settings != NULL);
     if (facts->is_gone) return EVD_POSITION_GONE;
     evd_uuid required = rules->settings->requires_include;
-    enum evd_position above = chain_of(workflow, facts, required, arena), here = result_of(facts, own);
+    enum evd_position above = chain_of(workflow, facts, required, arena), here = evd_position_by_result(facts, own);
     if (above != EVD_POSITION_OPEN || here != EVD_POSITION_OPEN) return above < here ? above : here;
     if (facts->is_not_retrieved && !(evd_uuid_is_nil(required) && evd_uuid_is_nil(own)))
         return EVD_POSITION_NOT_RETRIEVED;

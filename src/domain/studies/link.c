@@ -6,6 +6,7 @@
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/list.h"
 
@@ -55,7 +56,7 @@ static bool has_gold_as_main(const struct evd_membership *viewer, const struct e
         return false;
     struct evd_position_facts facts = evd_position_facts_of(workflow, end.study, arena);
     facts.is_linked = false;
-    return evd_position_counts(evd_position_for_form(workflow, form, &facts, arena));
+    return evd_position_counts(evd_position_in_results(workflow, form, &facts, arena));
 }
 
 evd_uuid evd_link_lost_form(const struct evd_membership *viewer, const struct evd_workflow *workflow,

@@ -1,4 +1,5 @@
 /* Exports of gold. Heads and snapshots are presented as sessions and versions, so every format handles them. */
+#include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/workflow/gold_standing.h"
 #include "evidenced/workflow/merge.h"
 #include "export/answers/export.h"
@@ -27,7 +28,7 @@ static int64_t *reason_to_omit(struct evd_call *call, const struct evd_workflow 
                                struct evd_form_history history, const struct evd_export_entry *entry,
                                struct evd_gold_left_out *counts) {
     struct evd_position_facts facts = evd_position_facts_at(call, workflow, entry->study, call->cut.stamp);
-    switch (evd_position_for_form(workflow, entry->gold->form, &facts, evd_call_arena(call))) {
+    switch (evd_position_in_results(workflow, entry->gold->form, &facts, evd_call_arena(call))) {
     case EVD_POSITION_GONE: return &counts->gone;
     case EVD_POSITION_EXCLUDED: return &counts->excluded;
     case EVD_POSITION_SET_ASIDE: /* for the form, a study without a vote is waiting */
@@ -68,6 +69,8 @@ static void omit_gold(struct evd_call *call, const struct evd_export_part *part,
     prefetch_extractions(call, page);
     const struct evd_form_history history = evd_form_history_read(call, form);
     const struct evd_workflow *workflow = evd_workflow_at(call, call->cut.stamp);
+    if (evd_call_argument(call, &evd_parameter_as_of).count == 0)
+        workflow = evd_workflow_omitting_excluded(workflow, evd_call_arena(call));
     for (struct evd_export_entry *entry = page->entries; entry < page->entries + page->count; entry++) {
         if (entry->study == NULL || entry->gold == NULL) continue;
         entry->tally = reason_to_omit(call, workflow, history, entry, part->gold->left_out);

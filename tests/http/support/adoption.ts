@@ -22,7 +22,12 @@ export class External {
   /** A further stage for a published form. */
   static async ofForm(review: Review, formId = review.form): Promise<External> {
     const { id } = await body(
-      review.admin.post(`${review.path}/stages`, { name: 'External', source: 'external', formId }),
+      review.admin.post(`${review.path}/stages`, {
+        name: 'External',
+        source: 'external',
+        formId,
+        requiresInclude: null,
+      }),
     );
     await idle(review);
     return new External(review, id);

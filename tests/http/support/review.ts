@@ -85,14 +85,14 @@ export class Review {
     return person;
   }
 
-  /** A form bound to a new stage and published; the first is the review's own. */
+  /** A form bound to a new stage for all studies, and published; the first is the review's own. */
   async addForm(capacity: Schemas['CapacityInput'] = { target: 2 }, asked = questions): Promise<{ form: string; stage: string; version: string }> {
     const path = { project: this.project };
     const made = ok(await this.admin.api.POST('/v1/projects/{project}/forms', {
       params: { path, header: this.header() }, body: { name: `Form ${newKey()}`, capacity, questions: asked },
     }));
     const stage = ok(await this.admin.api.POST('/v1/projects/{project}/stages', {
-      params: { path, header: this.header() }, body: { name: `Stage ${newKey()}`, formId: made.id },
+      params: { path, header: this.header() }, body: { name: `Stage ${newKey()}`, formId: made.id, ...(!this.daemon.released && { requiresInclude: null }) },
     }));
     const published = ok(await this.admin.api.POST('/v1/projects/{project}/forms/{form}/publications', {
       params: { path: { ...path, form: made.id }, header: this.header() }, body: { baseVersion: 2 },

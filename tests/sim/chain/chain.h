@@ -183,8 +183,10 @@ struct expected_stage {
 
 struct expected {
     study_set present, merged, removed, not_retrieved, voted, started, ready;
-    study_set included;            /* at full text, whether linked or not */
-    study_set in_form;             /* counted in any stage of the form */
+    study_set included;   /* at full text, whether linked or not */
+    study_set in_form;    /* counted in any stage of the form */
+    study_set in_results; /* of those, the ones that the flow has not dropped */
+    study_set flow_excluded, flow_unretrieved;
     study_set automated[PROFILES]; /* set aside in every stage of the profile */
     study_set gold, retracted, outdated, queried, open_query, open_task, blocking_task;
     study_set unsupported;       /* its gold has lost every extraction, and so is withdrawn */

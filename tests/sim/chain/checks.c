@@ -60,7 +60,7 @@ size_t chain_check_findings(struct chain *chain, const struct expected *expected
     study_set flow = main_reports(chain, reports_in_flow(chain)), results = studies_in_results(chain), conflicts = 0;
     study_set unusable =
         named_by(chain, findings, "noGold") | main_reports(chain, named_by(chain, findings, "linkedGold"));
-    study_set final = expected->in_form & expected->gold & ~expected->unsupported;
+    study_set final = expected->in_results & expected->gold & ~expected->unsupported;
     expect_set(chain, "the results", results | (final & chain->was_split), final);
     expect_set(chain, "doubtful results without a finding",
                results & (expected->queried | (expected->outdated & ~by_anybody(expected->owed))) &
@@ -68,9 +68,9 @@ size_t chain_check_findings(struct chain *chain, const struct expected *expected
                0);
     study_set announced = unusable | main_reports(chain, named_by(chain, findings, "flowMismatch"));
     expect_set(chain, "unannounced differences between PRISMA and the results", (flow ^ results) & ~announced, 0);
-    expect_set(chain, "findings about unusable gold", unusable, expected->in_form & ~results);
+    expect_set(chain, "findings about unusable gold", unusable, expected->in_results & ~results);
     expect_set(chain, "owed additions without a finding",
-               expected->in_form & by_anybody(expected->owed) & ~named_by(chain, findings, "additions"), 0);
+               expected->in_results & by_anybody(expected->owed) & ~named_by(chain, findings, "additions"), 0);
     long in_methods = studies_in_methods(chain);
     CHAIN_EXPECT(chain, in_methods == __builtin_popcount(results), "the methods count %ld extracted studies",
                  in_methods);

@@ -128,7 +128,7 @@ static void check_screening(struct independence *model, const struct expected *e
 }
 
 static void check_form(struct independence *model, const struct expected *expected, const char *paragraph) {
-    study_set final = expected->in_form & expected->gold & ~expected->unsupported, studies[MARKS] = {0};
+    study_set final = expected->in_results & expected->gold & ~expected->unsupported, studies[MARKS] = {0};
     for (unsigned study = 0; study < model->chain->study_count; study++) {
         enum mark worst = NO_MARK;
         for (unsigned who = 0; who < MEMBERS; who++) {

@@ -261,7 +261,8 @@ START_TEST(a_finished_review_has_no_findings_until_prisma_and_the_results_differ
     chain_select(&chain, ABSTRACTS, 0);
     chain_must(&chain, &evd_command_set_retrieval, ADMIN, json_of("{'status':'notRetrieved'}"));
     expected = chain_expected(&chain);
-    ck_assert_uint_gt(chain_check_findings(&chain, &expected), 0); /* the spare stage keeps it in the results */
+    ck_assert_uint_eq(expected.in_form & ~expected.in_results, 1); /* the spare stage holds it, but no result does */
+    ck_assert_uint_eq(chain_check_findings(&chain, &expected), 0);
     delete_and_close(&chain);
 }
 END_TEST

@@ -252,6 +252,12 @@ static void add_positions(struct expected *expected, const struct chain *chain) 
     expected->in_form = (evd_uuid_is_nil(chain->spare_stage) ? passed : expected->present) & ~chain->linked;
     if (evd_uuid_is_nil(chain->external_stage)) expected->automated[ABSTRACTS] = expected->stages[ABSTRACTS].set_aside;
     expected->automated[FULL_TEXT] = expected->stages[FULL_TEXT].set_aside;
+    const study_set *abstracts = expected->stages[ABSTRACTS].results, *full_text = expected->stages[FULL_TEXT].results;
+    const study_set retrieved = abstracts[INCLUDED] & ~expected->not_retrieved;
+    expected->flow_unretrieved = abstracts[INCLUDED] & expected->not_retrieved;
+    expected->flow_excluded = abstracts[EXCLUDED] | expected->automated[ABSTRACTS] |
+                              (retrieved & (full_text[EXCLUDED] | expected->automated[FULL_TEXT]));
+    expected->in_results = expected->in_form & ~expected->flow_excluded & ~expected->flow_unretrieved;
 }
 
 struct expected chain_expected(struct chain *chain) {

@@ -153,7 +153,7 @@ static void check_answers(struct chain *chain, const struct expected *expected) 
 /* Returns the studies whose gold is exported. */
 static study_set check_gold(struct chain *chain, const struct expected *expected) {
     struct csv_rows rows = exported(chain, export_request(chain, &evd_command_export_answers_csv, true));
-    study_set gold = expected->gold & expected->in_form & ~expected->unsupported,
+    study_set gold = expected->gold & expected->in_results & ~expected->unsupported,
               found = rows_with(chain, &rows, NULL, NULL);
     expect_set(chain, "the gold export", found | (gold & chain->was_split), gold);
     expect_set(chain, "outdated gold", rows_with(chain, &rows, "gold/state", "outdated"), found & expected->outdated);
@@ -164,10 +164,15 @@ static study_set check_gold(struct chain *chain, const struct expected *expected
 
 static void check_gold_manifest(struct chain *chain, const struct expected *expected, study_set exported_gold) {
     const study_set *abstracts = expected->stages[ABSTRACTS].results, *full_text = expected->stages[FULL_TEXT].results;
-    study_set ever = expected->gold | expected->retracted, dormant = ever & expected->present & ~expected->in_form;
+    study_set ever = expected->gold | expected->retracted, dormant = ever & expected->present & ~expected->in_results;
     study_set excluded = abstracts[EXCLUDED] | full_text[EXCLUDED],
               included = abstracts[INCLUDED] & full_text[INCLUDED];
-    study_set linked = dormant & (evd_uuid_is_nil(chain->spare_stage) ? expected->included : expected->present);
+    study_set linked = dormant & expected->included;
+    if (!evd_uuid_is_nil(chain->spare_stage)) { /* only the flow and links leave anything out */
+        excluded = expected->flow_excluded;
+        included = expected->flow_unretrieved;
+        linked = dormant & ~excluded & ~included;
+    }
     dormant &= ~linked;
     json_t *manifest = manifest_of(chain, true);
     const json_t *counts = json_object_get(manifest, "gold"), *left_out = json_object_get(counts, "leftOut");
@@ -179,9 +184,9 @@ static void check_gold_manifest(struct chain *chain, const struct expected *expe
     expect_count(chain, left_out, "waiting", dormant & ~excluded & ~included);
     expect_count(chain, left_out, "notRetrieved", dormant & included);
     expect_optional_count(chain, left_out, "linked", linked);
-    expect_count(chain, left_out, "retracted", expected->retracted & expected->in_form);
+    expect_count(chain, left_out, "retracted", expected->retracted & expected->in_results);
     /* Gold that is both split and withdrawn counts as split, and the oracle knows only that a study was split once. */
-    const study_set missing = expected->gold & expected->in_form & ~exported_gold;
+    const study_set missing = expected->gold & expected->in_results & ~exported_gold;
     const study_set withdrawn = missing & expected->unsupported;
     const json_int_t counted = json_integer_value(json_object_get(left_out, "withdrawn"));
     CHAIN_EXPECT(chain,

@@ -45,6 +45,9 @@ struct evd_position_facts {
 struct evd_position_facts evd_position_facts_of(const struct evd_workflow *workflow, const struct evd_study *study,
                                                 struct evd_arena *arena);
 
+/** What one profile alone makes of the study: open, excluded or waiting. A nil profile requires nothing. */
+enum evd_position evd_position_by_result(const struct evd_position_facts *facts, evd_uuid profile);
+
 /** The position for one stage of the workflow. */
 enum evd_position evd_position_in_stage(const struct evd_workflow *workflow, const struct evd_stage_rules *rules,
                                         const struct evd_position_facts *facts, struct evd_arena *arena);

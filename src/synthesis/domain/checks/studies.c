@@ -6,6 +6,7 @@
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
+#include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/origin.h"
 #include "evidenced/records/list.h"
@@ -109,7 +110,7 @@ static void check_standings(const struct evd_study_checks *studies, const struct
         const struct evd_form_summary *entry = evd_summary_find(evd_summary_of(study), form);
         const bool is_uncounted = has_uncounted_session(entry), lacks = lacks_additions(study, entry);
         if (!(is_uncounted || lacks) ||
-            !evd_position_counts(evd_position_for_form(studies->workflow, form, facts, studies->checks->scratch)) ||
+            !evd_position_counts(evd_position_in_results(studies->workflow, form, facts, studies->checks->scratch)) ||
             !evd_form_work_is_visible(viewer, studies->workflow, study, form))
             continue;
         if (is_uncounted)
@@ -194,7 +195,7 @@ static void compare_with_forms(const struct evd_study_checks *studies, const str
     for (size_t i = 0; i < studies->forms.count; i++) {
         observed.form = studies->forms.items[i];
         enum evd_position position =
-            evd_position_for_form(studies->workflow, observed.form, &facts, studies->checks->scratch);
+            evd_position_in_results(studies->workflow, observed.form, &facts, studies->checks->scratch);
         if (evd_position_counts(position) != is_in_flow) note(studies, observed);
     }
 }

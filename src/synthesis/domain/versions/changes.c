@@ -134,8 +134,8 @@ static const struct evd_change_formats *compare_analyses(const struct evd_change
     return formats;
 }
 
-static void add_notes(struct evd_review_changes *changes, struct evd_arena *arena) {
-    enum { MOST_NOTES = 3 };
+static void add_notes(struct evd_review_changes *changes, bool drops_former_gold, struct evd_arena *arena) {
+    enum { MOST_NOTES = 4 };
     struct evd_text *notes = changes->notes.items = EVD_NEW_ARRAY(arena, struct evd_text, MOST_NOTES);
     bool has_steps = false;
     for (size_t i = 0; i < changes->analyses.count; i++)
@@ -143,6 +143,10 @@ static void add_notes(struct evd_review_changes *changes, struct evd_arena *aren
     if (has_steps)
         notes[changes->notes.count++] =
             EVD_TEXT("Each step includes the steps before it, so its size depends on their order.");
+    if (drops_former_gold)
+        notes[changes->notes.count++] =
+            EVD_TEXT("The current software leaves the studies that screening excluded out of all analyses, counts and "
+                     "themes. Earlier software kept those that a form’s stage still held.");
     if (changes->from->is_recomputed)
         notes[changes->notes.count++] = evd_text_print(
             arena,
@@ -168,6 +172,6 @@ struct evd_review_changes evd_review_changes_of(const struct evd_change_inputs *
         &changes.syntheses.count);
     evd_corrections_find(&inputs->pair, &changes, arena, scratch);
     changes.appraisals = evd_appraisal_changes(&inputs->pair, arena, scratch);
-    add_notes(&changes, arena);
+    add_notes(&changes, inputs->drops_former_gold, arena);
     return changes;
 }

@@ -137,7 +137,8 @@ static struct evd_changed_study changed_study(const struct run *run, enum evd_ch
     if (kind == EVD_CHANGE_ADDED && evd_uuid_map_get(&run->pairing.predecessors, id) != NULL && view != NULL &&
         view->reason.size_bytes == 0 && evd_form_pairing_is_new(&run->pairing, id))
         changed.reason = EVD_TEXT("It was included before, but its data were not final.");
-    if (kind == EVD_CHANGE_DROPPED && evd_uuid_map_get(&run->pairing.successors, row->study) == NULL && fate != NULL) {
+    const bool may_drop = kind == EVD_CHANGE_DROPPED || (kind == EVD_CHANGE_SOFTWARE && study == NULL);
+    if (may_drop && evd_uuid_map_get(&run->pairing.successors, row->study) == NULL && fate != NULL) {
         bool is_absorbed = fate->drop_reason.size_bytes == 0 && !evd_uuid_equal(fate->study, id);
         changed.reason = is_absorbed ? EVD_TEXT("Now counted with another study") : fate->drop_reason;
     }

@@ -8,6 +8,7 @@ struct evd_outcome evd_export_report_read(struct evd_call *call, unsigned parts,
                                          .forms = {.items = &call->ids.form, .count = !evd_uuid_is_nil(call->ids.form)},
                                          .arena = &stream->part_arena};
     if (evd_call_argument(call, &evd_parameter_as_of).count == 0) {
+        request.uses_current_rules = true;
         /* Imports and external steps do not move the default cut, so it has all of them. */
         request.flow_time.searches = UINT64_MAX;
         /* The same flow, and the PRISMA page shares its count. */

@@ -1,4 +1,5 @@
 /* The forms of a report: their definitions, and which studies each has something to say about. */
+#include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
@@ -167,7 +168,7 @@ static bool holds_sole_gold(const struct evd_workflow *workflow, const struct ev
         return false;
     struct evd_position_facts facts = study->facts;
     facts.is_linked = false;
-    return evd_position_counts(evd_position_for_form(workflow, form->results.id, &facts, arena));
+    return evd_position_counts(evd_position_in_results(workflow, form->results.id, &facts, arena));
 }
 
 /* An enum evd_omission_reason, or NOT_LISTED if the form has nothing to say about the study. */
@@ -177,7 +178,7 @@ static int reason_of(struct evd_call *call, const struct evd_report *report, con
     struct evd_arena *arena = evd_call_arena(call);
     evd_uuid id = form->results.id;
     bool has_gold = evd_uuid_map_get(&form->gold, study->labelled.id) != NULL;
-    enum evd_position position = evd_position_for_form(workflow, id, &study->facts, arena);
+    enum evd_position position = evd_position_in_results(workflow, id, &study->facts, arena);
     if (evd_position_counts(position)) return has_gold ? EVD_NOT_OMITTED : EVD_OMITTED_NO_GOLD;
     if ((report->request.parts & EVD_REPORT_INCLUDED_ONLY) != 0) return NOT_LISTED;
     if (study->facts.is_gone) {
@@ -186,15 +187,23 @@ static int reason_of(struct evd_call *call, const struct evd_report *report, con
             return NOT_LISTED;
         const struct evd_position_facts facts =
             evd_position_facts_if_listed_at(call, workflow, study->stored, report->request.stamp);
-        return has_gold || evd_position_counts(evd_position_for_form(workflow, id, &facts, arena)) ? EVD_OMITTED_REMOVED
-                                                                                                   : NOT_LISTED;
+        return has_gold || evd_position_counts(evd_position_in_results(workflow, id, &facts, arena))
+                   ? EVD_OMITTED_REMOVED
+                   : NOT_LISTED;
     }
     if (position == EVD_POSITION_WAITING) return has_gold ? EVD_OMITTED_UNDECIDED : NOT_LISTED;
     if (position != EVD_POSITION_LINKED) return has_gold ? EVD_OMITTED_NOT_INCLUDED : NOT_LISTED;
-    if (!evd_position_counts(evd_position_for_form(workflow, id, &study->main_facts, arena)))
+    if (!evd_position_counts(evd_position_in_results(workflow, id, &study->main_facts, arena)))
         return EVD_OMITTED_MAIN_NOT_INCLUDED;
     if (holds_sole_gold(workflow, form, study, arena)) return EVD_OMITTED_LINKED_SOLE_GOLD;
     return has_gold ? EVD_OMITTED_LINKED : NOT_LISTED;
+}
+
+static bool had_counted(const struct evd_report *report, const struct evd_report_form *form,
+                        const struct evd_cut_study *study, struct evd_arena *arena) {
+    return report->former_workflow != NULL && has_live_gold(form, study->labelled.id) &&
+           evd_position_counts(
+               evd_position_in_results(report->former_workflow, form->results.id, &study->facts, arena));
 }
 
 void evd_report_forms_add(struct evd_call *call, struct evd_report *report, struct evd_cut_studies studies) {
@@ -203,6 +212,8 @@ void evd_report_forms_add(struct evd_call *call, struct evd_report *report, stru
             if (holds_sole_gold(report->workflow, form, &studies.items[i], evd_call_arena(call)))
                 evd_uuid_map_put(&form->gold_on_linked, studies.items[i].main_report, form);
             int reason = reason_of(call, report, form, &studies.items[i]);
+            if (reason != EVD_NOT_OMITTED && had_counted(report, form, &studies.items[i], evd_call_arena(call)))
+                report->drops_former_gold = true;
             if (reason == NOT_LISTED) continue;
             struct evd_labelled_study labelled = studies.items[i].labelled;
             const struct evd_report_gold *gold = evd_uuid_map_get(&form->gold, labelled.id);

@@ -4,6 +4,7 @@
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/sessions/pins.h"
+#include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/domain/studies/external.h"
 #include "evidenced/domain/studies/origin.h"
 #include "evidenced/domain/studies/study.h"
@@ -157,7 +158,8 @@ static void add_to_forms(struct evd_report_methods *draft, evd_uuid study, const
     struct evd_report *report = draft->report;
     for (size_t i = 0; i < report->form_count; i++) {
         struct evd_methods_form *form = &report->methods.forms[i];
-        if (!evd_position_counts(evd_position_for_form(report->workflow, form->results->id, facts, scratch))) continue;
+        if (!evd_position_counts(evd_position_in_results(report->workflow, form->results->id, facts, scratch)))
+            continue;
         if (evd_uuid_map_get(&report->forms[i].gold, study) == NULL)
             form->unfinished++;
         else

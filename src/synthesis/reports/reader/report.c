@@ -46,6 +46,7 @@
  *   - The summaries of all studies fit in memory, even if their answers do not.
  *   - Damaged gold fails the report with StoreCorrupt. It is never skipped, because that would change a total silently.
  */
+#include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/reports/stored/protocol.h"
@@ -260,6 +261,10 @@ struct evd_outcome evd_report_read(struct evd_call *call, struct evd_report_requ
     evd_arena_reset(report->totals);
     report->totals->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
     outcome = read_rules(call, report);
+    if (outcome.code == EVD_OK && request.uses_current_rules && report->workflow->keeps_excluded) {
+        report->former_workflow = report->workflow;
+        report->workflow = evd_workflow_omitting_excluded(report->workflow, evd_call_arena(call));
+    }
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_RESULTS | EVD_REPORT_METHODS))
         outcome = evd_report_forms_read(call, report);
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_COLUMNS)) outcome = evd_report_forms_label(call, report);

@@ -44,6 +44,7 @@ struct evd_report_request {
     unsigned parts;
     evd_stamp stamp;
     struct evd_flow_time flow_time;
+    bool uses_current_rules;             /* it omits excluded studies, even if results at `stamp` did not yet */
     struct evd_uuids forms;              /* none: those that were published and in a stage, by id */
     const struct evd_glossary *glossary; /* of a later time, to label the report with; NULL: that of the cut */
     struct evd_arena *arena;             /* for the report, its forms and its lists; it is reset */
@@ -87,12 +88,14 @@ struct evd_report {
     struct evd_report_request request;
     struct evd_report_form *forms;
     size_t form_count;
+    bool drops_former_gold; /* `uses_current_rules` left out gold that results had at that time */
     struct evd_report_list included, excluded;
     struct evd_report_list unretrieved;
     struct evd_report_list dropped; /* the previous version's reports that are no longer included */
     /* The rest lasts only for the attempt, so that a slow download does not hold it. */
     struct evd_arena *totals;
     const struct evd_workflow *workflow;
+    const struct evd_workflow *former_workflow;  /* if `uses_current_rules` replaced it; else NULL */
     const struct evd_analysis_plan *stored_plan; /* these two with the results */
     const struct evd_glossary *glossary;
     const struct evd_flow_rules *rules; /* NULL unless a part follows the flow, and screening has one order */

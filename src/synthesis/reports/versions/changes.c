@@ -2,6 +2,7 @@
  * Reads both times of a comparison, and serves the changes.
  *
  * The data of a version are read again from its cut, which is sealed. Only its results are taken from what it stored.
+ * If it stored some, its data are read by the current rules, so that a change of those rules is the software's step.
  */
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/studies/study.h"
@@ -31,6 +32,7 @@ struct side {
     evd_stamp stamp;
     struct evd_review_state state;
     struct evd_version_summary summary;
+    bool drops_former_gold;
 };
 
 struct comparison {
@@ -96,6 +98,7 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
                                                  .also = other->state.plan,
                                                  .glossary = comparison->glossary,
                                                  .arena = comparison->arena,
+                                                 .uses_current_rules = stored != NULL || side == &comparison->after,
                                                  .keeps_sources = true,
                                                  .keeps_appraisals = true,
                                                  .has_syntheses =
@@ -104,6 +107,7 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
     if (outcome.code != EVD_OK) return outcome;
     side->state.data = evd_arena_copy(comparison->arena, &report->analyses->data, sizeof(struct evd_review_data));
     side->state.plan = report->analyses->plan;
+    side->drops_former_gold = report->drops_former_gold;
     if (stored != NULL) return add_conclusions(comparison, report, &side->summary);
     outcome = evd_report_synthesis_summaries(report, comparison->arena, &side->summary.syntheses.items,
                                              &side->summary.syntheses.count);
@@ -221,7 +225,8 @@ static struct evd_outcome compare(struct comparison *comparison, struct evd_revi
                                              .from = evd_version_view_read(call, comparison->before.version),
                                              .to = evd_version_view_read(call, comparison->after.version),
                                              .before = &comparison->before.summary,
-                                             .after = &comparison->after.summary};
+                                             .after = &comparison->after.summary,
+                                             .drops_former_gold = comparison->before.drops_former_gold};
     struct evd_review_changes *changes = EVD_NEW(arena, struct evd_review_changes);
     *changes = evd_review_changes_of(&inputs, arena, &call->parts.arenas[EVD_ARENA_OF_SCRATCH], &comparison->formats);
     if (comparison->has_reasons)

@@ -115,11 +115,12 @@ static struct evd_outcome seal(struct evd_call *call, int64_t as_of_ms) {
     return evd_reader_seal(call, cut);
 }
 
-static struct evd_outcome read_manuscript(struct evd_call *call, struct evd_report **ret_report,
+static struct evd_outcome read_manuscript(struct evd_call *call, bool is_present, struct evd_report **ret_report,
                                           struct evd_manuscript **ret_manuscript) {
     const struct evd_report_request request = {.parts = EVD_MANUSCRIPT_PARTS | EVD_REPORT_PUBLISHED,
                                                .stamp = call->cut.stamp,
                                                .flow_time = {.studies = call->cut.stamp, .searches = call->cut.stamp},
+                                               .uses_current_rules = is_present,
                                                .arena = &call->parts.arenas[EVD_ARENA_OF_REPORT]};
     struct evd_outcome outcome = evd_report_read(call, request, ret_report);
     if (outcome.code == EVD_OK) outcome = evd_version_refuse_listings(call, *ret_report);
@@ -200,7 +201,7 @@ struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text
     struct evd_report *report = NULL;
     arena->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
     struct evd_outcome outcome = seal(call, as_of_ms);
-    if (outcome.code == EVD_OK) outcome = read_manuscript(call, &report, &content.manuscript);
+    if (outcome.code == EVD_OK) outcome = read_manuscript(call, as_of_ms == 0, &report, &content.manuscript);
     if (outcome.code != EVD_OK) return outcome;
     struct evd_version_draft draft = {.name = name, .counted = report->counted};
     draft.counted.flow->as_of = evd_stamp_ms(call->cut.stamp);

@@ -46,6 +46,7 @@ struct evd_outcome evd_analysed_report_read(struct evd_call *call, struct evd_an
                                                       (request.has_syntheses ? EVD_REPORT_SYNTHESES : 0),
                                              .stamp = request.stamp,
                                              .glossary = request.glossary,
+                                             .uses_current_rules = request.uses_current_rules,
                                              .flow_time = {.studies = time, .searches = time},
                                              .arena = &call->parts.arenas[EVD_ARENA_OF_REPORT]};
     struct evd_report *report = NULL;

@@ -17,6 +17,7 @@ struct evd_analysed_request {
     const struct evd_analysis_plan *also; /* whose forms and outcomes are read too; may be NULL */
     const struct evd_glossary *glossary;  /* as in a report's request */
     struct evd_arena *arena;              /* for the data; NULL: report->totals */
+    bool uses_current_rules;              /* as in a report's request */
     bool keeps_sources, keeps_appraisals, has_syntheses;
 };
 

@@ -2,7 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/array.h"
-#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/screening_sequence.h"
 
 #include <string.h>
 
@@ -128,5 +128,43 @@ START_TEST(a_stage_whose_profile_is_on_its_own_chain_makes_a_cycle) {
 }
 END_TEST
 
+#define OPEN_FORM "-A-- AB-- --f-"
+
+START_TEST(results_omit_what_the_flow_drops_whichever_stage_holds_it) {
+    static const struct {
+        const char *stages, *included, *excluded;
+        bool is_not_retrieved, keeps_excluded, bypasses;
+        const char *expected;
+    } cases[] = {
+        {OPEN_FORM, .bypasses = true, .expected = "open"},
+        {OPEN_FORM, "AB", .bypasses = true, .expected = "open"},
+        {OPEN_FORM, "", "A", .bypasses = true, .expected = "excluded"},
+        {OPEN_FORM, "A", "B", .bypasses = true, .expected = "excluded"},
+        {OPEN_FORM, "A", "B", .keeps_excluded = true, .bypasses = true, .expected = "open"},
+        {OPEN_FORM, "", "B", .bypasses = true, .expected = "open"}, /* that vote is dormant */
+        {OPEN_FORM, "A", .is_not_retrieved = true, .bypasses = true, .expected = "notRetrieved"},
+        {"-A-- AB-- A-f-", "A", "B", .bypasses = true, .expected = "excluded"},
+        {CHAIN, "A", .expected = "waiting"},
+        {"--f-", .is_not_retrieved = true, .expected = "open"},
+        {"-A-- -B-- --f-", "A", "B", .bypasses = true, .expected = "excluded"},
+        {"-A-- -B-- A-f-", "A", "B", .expected = "open"}, /* two questions, each with its own screening */
+    };
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
+        struct evd_workflow workflow = workflow_of(cases[i].stages, &arena);
+        const struct evd_position_facts facts = {.included_by = ids_of(cases[i].included, &arena),
+                                                 .excluded_by = ids_of(cases[i].excluded, &arena),
+                                                 .is_not_retrieved = cases[i].is_not_retrieved};
+        workflow.keeps_excluded = cases[i].keeps_excluded;
+        const char *found = evd_position_name(evd_position_in_results(&workflow, id_of('f'), &facts, &arena));
+        ck_assert_msg(strcmp(found, cases[i].expected) == 0, "case %zu: %s", i, found);
+        ck_assert_msg(evd_workflow_bypasses_screening(&workflow) == cases[i].bypasses, "case %zu", i);
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: position", the_first_row_that_applies_is_the_position,
-              a_stage_whose_profile_is_on_its_own_chain_makes_a_cycle)
+              a_stage_whose_profile_is_on_its_own_chain_makes_a_cycle,
+              results_omit_what_the_flow_drops_whichever_stage_holds_it)

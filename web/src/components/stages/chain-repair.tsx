@@ -25,7 +25,8 @@ export function ChainRepair() {
       {bypasses.map(({ stage, last }) => (
         <Note tone="warn" key={stage.id}>
           <span class="grow">
-            “{stage.name}” also takes studies that “{last.name}” excludes, so they can reach your results.
+            “{stage.name}” also takes studies that “{last.name}” has not included, so reviewers may extract them in
+            vain.
           </span>
           <Button
             confirm={`Limit “${stage.name}” to the studies included at “${last.name}”? Work on the others is kept, but no longer counts.`}

@@ -22,7 +22,8 @@ async function externalCopy(api: ProjectApi, stage: Stage): Promise<string> {
       source: 'external',
       formId: formId ?? undefined,
       maxUnfinishedStudies: stage.maxUnfinishedStudies || undefined,
-      ...{ profileId, requiresInclude, sessionTimeoutMinutes, suspendedGraceMinutes },
+      requiresInclude: requiresInclude ?? null,
+      ...{ profileId, sessionTimeoutMinutes, suspendedGraceMinutes },
     },
   );
   try {

@@ -11,6 +11,7 @@ struct evd_change_inputs {
     struct evd_review_version *from, *to; /* the second is NULL for the present */
     /* A summary that was not stored has no analyses. */
     const struct evd_version_summary *before, *after;
+    bool drops_former_gold; /* the earlier data lack a study that the flow excluded, but that results had then */
 };
 
 /**

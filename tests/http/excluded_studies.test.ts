@@ -1,0 +1,82 @@
+// With default settings, a study that screening excludes reaches no form and no total.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { Daemon } from './support/daemon.js';
+import { BOTH, openForm, SECOND_ONLY } from './support/open_form.js';
+import { posted, read } from './support/publishing.js';
+import { cells, exported } from './support/results.js';
+import { Review } from './support/review.js';
+import { body, Screening } from './support/screening.js';
+
+const SINGLE = { agreement: { mode: 'single' } } as const;
+
+let daemon: Daemon;
+before(async () => (daemon = await Daemon.start()));
+after(() => daemon.done());
+
+async function requirementOf(review: Review, members: object): Promise<string | undefined> {
+  const { id } = await posted(review.admin, `${review.path}/stages`, { name: 'New', ...members });
+  return (await read(review, `/stages/${id}`)).requiresInclude;
+}
+
+test('a new stage without a profile follows the last screening, unless it says otherwise', async () => {
+  const review = await Review.ready(daemon);
+  const formId = review.form;
+  assert.equal(await requirementOf(review, { formId }), undefined);
+  const abstracts = await Screening.add(review, SINGLE);
+  const fullTexts = await Screening.add(review, SINGLE, { requiresInclude: abstracts.profile });
+
+  assert.equal(await requirementOf(review, { formId }), fullTexts.profile);
+  assert.equal(await requirementOf(review, {}), fullTexts.profile);
+  assert.equal(await requirementOf(review, { formId, requiresInclude: null }), undefined);
+  assert.equal(await requirementOf(review, { formId, requiresInclude: abstracts.profile }), abstracts.profile);
+  assert.equal(await requirementOf(review, { formId, profileId: abstracts.profile }), undefined);
+});
+
+test('a change of other settings keeps the requirement', async () => {
+  const review = await Review.ready(daemon);
+  const { profile } = await Screening.add(review, SINGLE);
+  const { id } = await posted(review.admin, `${review.path}/stages`, { name: 'Later' });
+  const settings = { baseVersion: 1, formId: review.form };
+  await body(review.admin.finish(`${review.path}/stages/${id}/settings`, { body: settings }));
+  assert.equal((await read(review, `/stages/${id}`)).requiresInclude, profile);
+});
+
+test('if the screening branches, a new stage must say which it follows', async () => {
+  const review = await Review.ready(daemon);
+  const { profile } = await Screening.add(review, SINGLE);
+  await Screening.add(review, SINGLE);
+  const stage = { name: 'New', formId: review.form };
+  const { detail } = await review.admin.refused('Refused', 'POST', `${review.path}/stages`, { body: stage });
+  assert.match(detail, /not in one order/);
+  assert.equal(await requirementOf(review, { ...stage, requiresInclude: profile }), profile);
+});
+
+test('a form that takes every study loses an excluded one from all totals, and gets it back', async () => {
+  const { review, ada, first, screening, totals } = await openForm(daemon);
+  const included = await body(screening.decide(ada, first, 'include'));
+  assert.deepEqual(await totals(), BOTH);
+
+  const excluded = await body(screening.decide(ada, first, 'exclude', { baseDecision: included.decisionId }));
+  assert.deepEqual(await totals(), SECOND_ONLY);
+  assert.equal(cells(await exported(review, 'left-out.csv'), 'study/id', 'reason')[0], `${first}|notIncluded`);
+  assert.doesNotMatch(JSON.stringify(await read(review, '/checks')), /flowMismatch|still count/);
+
+  await body(screening.decide(ada, first, 'include', { baseDecision: excluded.decisionId }));
+  assert.deepEqual(await totals(), BOTH);
+  assert.deepEqual(await totals(`asOf=${included.stamp}`), BOTH);
+  assert.deepEqual(await totals(`asOf=${excluded.stamp}`), SECOND_ONLY);
+});
+
+test('Maybes alone include no study at a later screening, unless its profile says so', async () => {
+  const review = await Review.create(daemon);
+  const post = (path: string, request: object) => posted(review.admin, `${review.path}/${path}`, request);
+  const declined = { agreement: { mode: 'single', unsureIsConflict: false } };
+  await post('setup', { stages: [SINGLE, SINGLE, declined].map((profile, at) => ({ name: `${at}`, profile })) });
+  const stages = async (): Promise<{ profileId: string }[]> => (await read(review, '/stages')).items;
+  await post('stages', { name: '3', profile: SINGLE, requiresInclude: (await stages())[2]!.profileId });
+
+  const profiles = await Promise.all((await stages()).map(({ profileId }) => read(review, `/profiles/${profileId}`)));
+  const conflicts = profiles.map(({ definition }) => definition.agreement.unsureIsConflict === true);
+  assert.deepEqual(conflicts, [false, true, false, true]);
+});

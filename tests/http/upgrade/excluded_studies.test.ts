@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict';
+import { setTimeout } from 'node:timers/promises';
+import { activate } from '../support/activation.js';
+import type { Schemas } from '../support/caller.js';
+import { BOTH, openForm, SECOND_ONLY } from '../support/open_form.js';
+import { posted, read } from '../support/publishing.js';
+import { body } from '../support/screening.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { labels } from '../support/versions.js';
+
+testUpgrade(
+  'an excluded trial leaves the current totals as the software’s step, and stays in earlier ones',
+  { from: ['0.9.0'], timeout: 60_000 },
+  async ({ daemon }) => {
+    const { review, ada, first, screening, totals } = await openForm(daemon);
+    const { stamp } = await body(screening.decide(ada, first, 'exclude'));
+    const { id } = await posted(review.admin, `${review.path}/versions`, { name: 'Published' });
+    const content = async () => (await review.admin.get(`${review.path}/versions/${id}/content`)).text;
+    const stages = async () => JSON.stringify(await read(review, '/stages'));
+    const [saved, stagesBefore] = [await content(), await stages()];
+    assert.deepEqual(await totals(), BOTH);
+    await upgrade(daemon);
+
+    assert.deepEqual(await totals(), SECOND_ONLY);
+    await activate(daemon);
+    while ((await stages()) === stagesBefore) await setTimeout(20); // a job records the time on a stage
+    const later = await posted(review.admin, `${review.path}/name`, { name: 'Renamed' });
+    assert.deepEqual(await totals(`asOf=${stamp}`), BOTH);
+    assert.deepEqual(await totals(`asOf=${later.stamp}`), SECOND_ONLY);
+    assert.equal(await content(), saved);
+
+    const changes: Schemas['ReviewChanges'] = await read(review, `/versions/${id}/changes`);
+    const steps = changes.analyses[0]!.steps.map(({ kind, studies }) => [kind, ...labels(studies)]);
+    assert.deepEqual(steps, [['software', 'Author0 2000: Not specified']]);
+    assert.match(changes.notes.join(' '), /leaves the studies that screening excluded out/);
+    await verified(review);
+  },
+);
