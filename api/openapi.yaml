@@ -76,7 +76,7 @@ info:
       `ETag`. A mismatch gets 412 and a missing precondition 428. These requests ignore `Idempotency-Key`.
     - **Long-running commands** return 202 with an operation's `Location`. Poll it at the `Retry-After` interval, or send
       `Prefer: wait=N` with the command or the poll to wait up to N seconds for the result. A retry always names the same operation.
-      An operation that fails is 200 with `status: refused`. With `Prefer: wait=N, refusal-as-problem` it is a 409 problem instead,
+      A poll of a refused operation is 200 with `status: refused`. A command that awaits it gets a 409 problem,
       such as `NotReady`, which is never retryable and has the operation in `operation`.
     - **Large responses** are streamed. If the transfer fails, discard the partial body and retry.
     - **Files** of references are sent as they are: as `application/octet-stream` or under their own media type.
@@ -8239,6 +8239,9 @@ paths:
       description: |-
         Creates a stage with its first settings. Several stages may bind one form and then share the work on it. Binding a published form starts
         a `reevaluation` operation.
+
+        A stage without a profile follows the last screening, unless it has `requiresInclude`; `null` takes every study. If the screening
+        branches, that member is needed. Screening that is added later does not change the stage. Results omit what the flow excludes in any case.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -23087,8 +23090,8 @@ paths:
         to this one move with it. To change a study's main report, link the present one to its successor.
         A report that was extracted in a completed stage cannot be linked.
 
-        A link moves no answers. Send `keepFinalAnswers`, or the study leaves the results of each form that only this report has
-        final answers for. The checks then have the finding `linkedGold`.
+        A link moves no answers, so it is `Refused` if the study would lose its only final answers on a form. The refusal has
+        `reversible` if the opposite link keeps them all.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -23104,7 +23107,6 @@ paths:
               $ref: "#/components/schemas/ReportLinkRequest"
             example:
               mainReportId: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70
-              keepFinalAnswers: true
       responses:
         "200":
           description: The receipt of the committed command.
@@ -37634,7 +37636,8 @@ components:
           description: Exclusions that give different reasons are a Conflict.
         unsureIsConflict:
           type: boolean
-          description: An inclusion whose Includes are all `unsure` is a Conflict.
+          description: An inclusion whose Includes are all `unsure` is a Conflict. True by default for a profile that is created
+            with a stage which follows another screening.
     AgreementCell:
       type: object
       description: A cell of a contingency table.
@@ -37689,7 +37692,8 @@ components:
           type:
             - boolean
             - "null"
-          description: An inclusion whose Includes are all `unsure` is a Conflict.
+          description: An inclusion whose Includes are all `unsure` is a Conflict. True by default for a profile that is created
+            with a stage which follows another screening.
       additionalProperties: false
     AgreementMode:
       type: string
@@ -41624,7 +41628,7 @@ components:
           description: The `Idempotency-Key`, where one was sent.
         operation:
           $ref: "#/components/schemas/OperationView"
-          description: "The refused operation, with `Prefer: refusal-as-problem`."
+          description: The refused operation, if the command awaited one.
       examples:
         - type: urn:evidenced:problem:cancelled
           title: Cancelled
@@ -48507,6 +48511,9 @@ components:
           items:
             $ref: "#/components/schemas/QuestionChange"
           description: This page.
+        suggestedPolicy:
+          $ref: "#/components/schemas/PublicationPolicy"
+          description: The policy that a publication of these changes gets by default. Absent without an earlier version.
     FormConsensusRequest:
       type: object
       description: Turns consensus on or off.
@@ -50775,7 +50782,7 @@ components:
           description: The `Idempotency-Key`, where one was sent.
         operation:
           $ref: "#/components/schemas/OperationView"
-          description: "The refused operation, with `Prefer: refusal-as-problem`."
+          description: The refused operation, if the command awaited one.
       examples:
         - type: urn:evidenced:problem:in-use
           title: In use
@@ -53955,7 +53962,7 @@ components:
           description: The `Idempotency-Key`, where one was sent.
         operation:
           $ref: "#/components/schemas/OperationView"
-          description: "The refused operation, with `Prefer: refusal-as-problem`."
+          description: The refused operation, if the command awaited one.
       examples:
         - type: urn:evidenced:problem:not-ready
           title: The stage has unfinished work
@@ -57657,6 +57664,28 @@ components:
           $ref: "#/components/schemas/CompletedPolicy"
           description: For completed sessions, or votes, on earlier versions.
         incomplete:
+          $ref: "#/components/schemas/IncompletePolicy"
+          description: "For incomplete sessions on earlier versions. Default: `keep`."
+        overridesEarlier:
+          type: boolean
+          description: Replaces the policies of earlier publications. Otherwise the strictest applies.
+        askAdditions:
+          type: boolean
+          description: "Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds.
+            Default: true if it adds a question, an outcome or a subgroup. A revision keeps the earlier choice."
+        recheck:
+          $ref: "#/components/schemas/Recheck"
+          description: Profiles only, with `keepCounted`. These decisions must be made again, and the others stay.
+    PublicationPolicyInput:
+      type: object
+      description: How work on earlier versions counts.
+      required:
+        - completed
+      properties:
+        completed:
+          $ref: "#/components/schemas/CompletedPolicy"
+          description: For completed sessions, or votes, on earlier versions.
+        incomplete:
           $ref: "#/components/schemas/IncompletePolicyOrNull"
           description: "For incomplete sessions on earlier versions. Default: `keep`."
         overridesEarlier:
@@ -57668,12 +57697,13 @@ components:
           type:
             - boolean
             - "null"
-          description: Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds.
+          description: "Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds.
+            Default: true if it adds a question, an outcome or a subgroup. A revision keeps the earlier choice."
         recheck:
           $ref: "#/components/schemas/RecheckInputOrNull"
           description: Profiles only, with `keepCounted`. These decisions must be made again, and the others stay.
       additionalProperties: false
-    PublicationPolicyOrNull:
+    PublicationPolicyInputOrNull:
       type:
         - object
         - "null"
@@ -57696,7 +57726,8 @@ components:
           type:
             - boolean
             - "null"
-          description: Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds.
+          description: "Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds.
+            Default: true if it adds a question, an outcome or a subgroup. A revision keeps the earlier choice."
         recheck:
           $ref: "#/components/schemas/RecheckInputOrNull"
           description: Profiles only, with `keepCounted`. These decisions must be made again, and the others stay.
@@ -57760,8 +57791,9 @@ components:
           minimum: 1
           description: The form's `version` the publisher looked at.
         policy:
-          $ref: "#/components/schemas/PublicationPolicyOrNull"
-          description: "How work on earlier versions counts. Default: it keeps counting."
+          $ref: "#/components/schemas/PublicationPolicyInputOrNull"
+          description: "Default: the `suggestedPolicy` of GetFormChanges. That is `keepCounted`, or `needsUpdating` if required
+            questions replace others."
         optionMappings:
           type:
             - array
@@ -57804,7 +57836,7 @@ components:
           minimum: 1
           description: The profile's `version`.
         policy:
-          $ref: "#/components/schemas/PublicationPolicyOrNull"
+          $ref: "#/components/schemas/PublicationPolicyInputOrNull"
           description: "How work on earlier versions counts. Default: it keeps counting."
         previewDigest:
           type:
@@ -59615,7 +59647,7 @@ components:
           description: "Of a link that would lose final answers: linking in the other direction keeps them."
         operation:
           $ref: "#/components/schemas/OperationView"
-          description: "The refused operation, with `Prefer: refusal-as-problem`."
+          description: The refused operation, if the command awaited one.
       examples:
         - type: urn:evidenced:problem:refused
           title: Not allowed
@@ -59862,8 +59894,8 @@ components:
           type:
             - boolean
             - "null"
-          description: The link is `Refused` if the study would lose its only final answers on a form. The refusal has
-            `reversible` if the opposite link keeps them all. No effect on UnlinkReport.
+          description: "Default: true. `false` links although the study loses its only final answers, and the checks then have
+            `linkedGold`. No effect on UnlinkReport."
       additionalProperties: false
     ReportedArm:
       type: object
@@ -61511,7 +61543,7 @@ components:
           minimum: 1
           description: The `policyGeneration` that the administrator looked at.
         policy:
-          $ref: "#/components/schemas/PublicationPolicy"
+          $ref: "#/components/schemas/PublicationPolicyInput"
           description: "How work on earlier versions counts. Default: it keeps counting."
       additionalProperties: false
     RightRequest:
@@ -62889,7 +62921,7 @@ components:
           description: When the lease expires.
         operation:
           $ref: "#/components/schemas/OperationView"
-          description: "The refused operation, with `Prefer: refusal-as-problem`."
+          description: The refused operation, if the command awaited one.
       examples:
         - type: urn:evidenced:problem:size-limit-exceeded
           title: Too large
@@ -63040,7 +63072,7 @@ components:
           description: The conflict copy that holds the answers of a Save, unless the draft does.
         operation:
           $ref: "#/components/schemas/OperationView"
-          description: "The refused operation, with `Prefer: refusal-as-problem`."
+          description: The refused operation, if the command awaited one.
       examples:
         - type: urn:evidenced:problem:stage-completed
           title: The stage is completed
@@ -63481,7 +63513,7 @@ components:
           type: string
           format: uuid
           description: The last screening profile, if this stage has only a form and takes its studies from before that profile.
-            Excluded studies can then reach the results.
+            Reviewers are then offered studies that it excludes or has not decided.
     StaleAnswer:
       type: object
       description: One answer that was changed elsewhere.
@@ -64295,7 +64327,7 @@ components:
           description: The `Idempotency-Key`, where one was sent.
         operation:
           $ref: "#/components/schemas/OperationView"
-          description: "The refused operation, with `Prefer: refusal-as-problem`."
+          description: The refused operation, if the command awaited one.
       examples:
         - type: urn:evidenced:problem:study-busy
           title: Somebody is working on the study
@@ -66674,7 +66706,7 @@ components:
             $ref: "#/components/schemas/ValidationError"
         operation:
           $ref: "#/components/schemas/OperationView"
-          description: "The refused operation, with `Prefer: refusal-as-problem`."
+          description: The refused operation, if the command awaited one.
       examples:
         - type: urn:evidenced:problem:validation-failed
           title: The content is not valid
@@ -67610,9 +67642,10 @@ components:
       in: header
       schema:
         type: string
-      description: "`wait=N`: wait up to N seconds (at most 30) for the operation to finish. `refusal-as-problem`: if it ends
-        as `refused`, respond with a 409 problem instead of 200. Other preferences are ignored."
-      example: wait=10, refusal-as-problem
+      description: "`wait=N`: wait up to N seconds (at most 30) for the operation to finish. If it ends as `refused`, a
+        command responds with a 409 problem. A read does so only with `refusal-as-problem`. Other preferences are
+        ignored."
+      example: wait=10
     PreferEndMark:
       name: Prefer
       in: header

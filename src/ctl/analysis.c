@@ -107,9 +107,7 @@ const struct evd_ctl_verb evd_ctl_verb_analysis_update = {
 };
 
 static enum evd_ctl_exit delete_analysis(struct evd_ctl *ctl) {
-    json_int_t base;
-    enum evd_ctl_exit status = evd_ctl_base(ctl, EVD_CTL_PATH_LIST_ANALYSES, NULL, "version", &base);
-    if (status != EVD_CTL_DONE) return status;
+    const json_int_t base = (json_int_t)evd_ctl_number(ctl, EVD_CTL_OPTION_BASE_VERSION, 0);
     return evd_ctl_post(ctl, EVD_CTL_PATH_DELETE_ANALYSIS, evd_ctl_operand_id(ctl),
                         json_pack("{sI}", "baseVersion", base));
 }

@@ -61,7 +61,7 @@ test('a later publication and its policy need a base, and additions are asked fo
 test('retrieval replaces a status only if --base names it', () => {
   const { run } = project();
   run('import -', 'title\nA trial\n');
-  const study = /[\da-f-]{36}/.exec(run('export studies'))![0];
+  const study = /[\da-f-]{36}/.exec(run('export references'))![0];
   run(`retrieval retrieved --study ${study}`);
   assert.match(run(`retrieval notRetrieved --study ${study}`, undefined, REFUSED), /Nothing was changed.*--base/);
   assert.match(run(`retrieval notRetrieved --study ${study} --base sought`, undefined, REFUSED), /StaleBase/);
