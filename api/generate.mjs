@@ -336,7 +336,7 @@ function headerParameters() {
   };
   made.PreferEndMark = {
     name: 'Prefer', in: 'header', schema: { type: 'string' },
-    description: '`end-mark`: append 32 bytes that show a 200 response to be whole. See `docs/operating/hosting.md#reverse-proxies`.',
+    description: '`end-mark`: append 32 bytes that show a 200 response to be whole. Only a zip file or a dump needs that, because it has no `Body-Length`.',
   };
   made.Prefer = {
     name: 'Prefer', in: 'header', schema: { type: 'string' },
@@ -415,6 +415,7 @@ function answerHeaders(command) {
   if (command.conditional || !command.writes) headers.ETag = ref('headers', command.streamed ? 'ETagOfOnePiece' : 'ETag');
   if (command.method === 'get') headers['Read-Consistency'] = ref('headers', 'ReadConsistency');
   if (isDownload(command) || awaitsOperation(command)) headers['Preference-Applied'] = ref('headers', 'PreferenceApplied');
+  if (isDownload(command)) headers['Body-Length'] = ref('headers', 'BodyLength');
   if (command.path.includes('/exports/')) Object.assign(headers, { 'As-Of': ref('headers', 'AsOf'), Withheld: ref('headers', 'Withheld') });
   if (command.contentType?.startsWith('text/html')) headers['Content-Disposition'] = { description: '`attachment`.', schema: { type: 'string' } };
   if (command.idempotencyKey) headers['Idempotency-Replayed'] = ref('headers', 'IdempotencyReplayed');
@@ -460,7 +461,7 @@ function download(command) {
 function success(command) {
   if (command.sendsFile) return download(command);
   if (command.beginsOperation) return accepted(command);
-  const streamed = command.streamed ? ' Streamed; discard a truncated response.' : '';
+  const streamed = command.streamed ? ' It is made in pieces, and may take minutes.' : '';
   const responses = {
     200: {
       description: command.writes ? 'The receipt of the committed command.' : `The resource.${streamed}`,
@@ -543,9 +544,10 @@ function commonComponents() {
   schemas.RefusalReason = { type: 'string', description: 'The rule that refused the request.', enum: tables.reasons };
   headers.RequestId = { description: "The request's id in the operator's log: the trace id of a valid `traceparent`, otherwise a random one.", schema: { type: 'string' } };
   headers.ETag = { description: 'For `If-None-Match` and, where supported, `If-Match`.', schema: { type: 'string' } };
-  headers.ETagOfOnePiece = { description: 'For `If-None-Match`. Present only if the response is not streamed.', schema: { type: 'string' } };
+  headers.ETagOfOnePiece = { description: 'For `If-None-Match`. A large response may have none.', schema: { type: 'string' } };
   headers.ReadConsistency = { description: 'How fresh the response is: `authoritative`, `projection`, `hint`, `cut` or `unsealed-cut`. See `docs/api/exports.md#as-of-exports`.', schema: { type: 'string' } };
   headers.Withheld = { description: 'What blinding leaves out of the file: `blindedVotes`, `blindedAnswers` or both, with a comma. Absent if nothing.', schema: { type: 'string' } };
+  headers.BodyLength = { description: 'The size of the body before any compression. Discard a body of another size. A large zip file or dump has none.', schema: { type: 'integer', minimum: 0 } };
   headers.AsOf = { description: 'The time that the export shows.', schema: { type: 'string', format: 'date-time' } };
   headers.CacheControl = { description: '`no-store`, or `private, immutable` for what never changes.', schema: { type: 'string' } };
   headers.IdempotencyReplayed = { description: '`true` when this is the stored response of an earlier request.', schema: { type: 'string', const: 'true' } };

@@ -78,7 +78,7 @@ info:
       `Prefer: wait=N` with the command or the poll to wait up to N seconds for the result. A retry always names the same operation.
       A poll of a refused operation is 200 with `status: refused`. A command that awaits it gets a 409 problem,
       such as `NotReady`, which is never retryable and has the operation in `operation`.
-    - **Large responses** are streamed. If the transfer fails, discard the partial body and retry.
+    - **Large responses** are sent with their length, apart from zip files and dumps. If the transfer fails, discard the partial body and retry.
     - **Files** of references are sent as they are: as `application/octet-stream` or under their own media type.
       The format and the encoding are detected from the content.
     - **Bodies** are otherwise `application/json`, UTF-8, without `Content-Encoding`, at most 32 levels deep. Unknown or repeated
@@ -9255,7 +9255,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9267,6 +9267,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -9391,7 +9393,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9403,6 +9405,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -9532,7 +9536,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -9544,6 +9548,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -12186,6 +12192,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             Accept-Ranges:
               description: "`bytes`."
               schema:
@@ -12220,6 +12228,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             Accept-Ranges:
               description: "`bytes`."
               schema:
@@ -12579,7 +12589,7 @@ paths:
                   title: Aspirin in acute stroke
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -12734,7 +12744,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -12746,6 +12756,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/octet-stream:
               schema:
@@ -23695,6 +23707,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/octet-stream:
               schema:
@@ -23797,6 +23811,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             text/csv:
               schema:
@@ -25213,7 +25229,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -25225,6 +25241,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/json:
               schema:
@@ -25301,7 +25319,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -25313,6 +25331,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             text/markdown:
               schema:
@@ -25368,7 +25388,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -25380,6 +25400,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/json:
               schema:
@@ -25495,7 +25517,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -25507,6 +25529,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/json:
               schema:
@@ -25616,7 +25640,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -25628,6 +25652,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/octet-stream:
               schema:
@@ -25719,7 +25745,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -25731,6 +25757,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -25814,7 +25842,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -25826,6 +25854,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -28718,7 +28748,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -28730,6 +28760,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/octet-stream:
               schema:
@@ -29663,7 +29695,7 @@ paths:
             type: string
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -30072,7 +30104,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -30084,6 +30116,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -30170,7 +30204,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -30182,6 +30216,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -30302,7 +30338,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -30314,6 +30350,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -30409,7 +30447,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -30421,6 +30459,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -30539,7 +30579,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -30551,6 +30591,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -30649,7 +30691,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -30661,6 +30703,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -30745,7 +30789,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -30757,6 +30801,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -30830,7 +30876,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -30842,6 +30888,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -30919,7 +30967,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -30931,6 +30979,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -31032,7 +31082,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -31044,6 +31094,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -31123,7 +31175,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -31135,6 +31187,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -31242,7 +31296,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -31254,6 +31308,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -31333,7 +31389,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -31345,6 +31401,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -31432,7 +31490,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -31444,6 +31502,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -31539,7 +31599,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -31551,6 +31611,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -31647,7 +31709,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -31659,6 +31721,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -31744,7 +31808,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -31756,6 +31820,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -31829,7 +31895,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -31841,6 +31907,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -31913,7 +31981,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -31925,6 +31993,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -32007,7 +32077,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -32019,6 +32089,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -32087,7 +32159,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -32099,6 +32171,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -32178,7 +32252,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -32190,6 +32264,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -32274,7 +32350,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -32286,6 +32362,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -32360,7 +32438,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -32372,6 +32450,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -32447,7 +32527,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -32459,6 +32539,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -32534,7 +32616,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -32546,6 +32628,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -32624,7 +32708,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -32636,6 +32720,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -32714,7 +32800,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -32726,6 +32812,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -32798,7 +32886,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -32810,6 +32898,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -32895,7 +32985,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -32907,6 +32997,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -32985,7 +33077,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -32997,6 +33089,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -33086,7 +33180,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -33098,6 +33192,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -33198,7 +33294,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -33210,6 +33306,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -33295,7 +33393,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -33307,6 +33405,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -33406,7 +33506,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -33418,6 +33518,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -33483,7 +33585,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -33495,6 +33597,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -33567,7 +33671,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -33579,6 +33683,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -33651,7 +33757,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -33663,6 +33769,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -33735,7 +33843,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -33747,6 +33855,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -33840,7 +33950,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -33852,6 +33962,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/json:
               schema:
@@ -33918,7 +34030,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -33930,6 +34042,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/json:
               schema:
@@ -34005,7 +34119,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -34017,6 +34131,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -34084,7 +34200,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -34096,6 +34212,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -34194,7 +34312,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -34206,6 +34324,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -34282,7 +34402,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -34294,6 +34414,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/json:
               schema:
@@ -34376,7 +34498,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -34388,6 +34510,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/json:
               schema:
@@ -34491,7 +34615,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -34503,6 +34627,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -34568,7 +34694,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -34580,6 +34706,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -34688,7 +34816,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -34700,6 +34828,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -34815,7 +34945,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -34827,6 +34957,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -34932,7 +35064,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -34944,6 +35076,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -35032,7 +35166,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -35044,6 +35178,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -35151,7 +35287,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -35163,6 +35299,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -35273,7 +35411,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -35285,6 +35423,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -35353,7 +35493,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -35365,6 +35505,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             Content-Disposition:
               description: "`attachment`."
               schema:
@@ -35442,7 +35584,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -35454,6 +35596,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/json:
               schema:
@@ -35566,7 +35710,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -35578,6 +35722,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/json:
               schema:
@@ -35657,7 +35803,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -35669,6 +35815,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -35733,7 +35881,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -35745,6 +35893,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -35823,7 +35973,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -35835,6 +35985,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/json:
               schema:
@@ -35938,7 +36090,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -35950,6 +36102,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -36028,7 +36182,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -36040,6 +36194,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -36118,7 +36274,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -36130,6 +36286,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -36208,7 +36366,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -36220,6 +36378,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -36296,7 +36456,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -36308,6 +36468,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -36384,7 +36546,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -36396,6 +36558,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -36467,7 +36631,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -36479,6 +36643,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -36544,7 +36710,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -36556,6 +36722,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
             As-Of:
               $ref: "#/components/headers/AsOf"
             Withheld:
@@ -36615,7 +36783,7 @@ paths:
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
         "200":
-          description: The resource. Streamed; discard a truncated response.
+          description: The resource. It is made in pieces, and may take minutes.
           headers:
             X-Request-Id:
               $ref: "#/components/headers/RequestId"
@@ -36627,6 +36795,8 @@ paths:
               $ref: "#/components/headers/ReadConsistency"
             Preference-Applied:
               $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
           content:
             application/octet-stream:
               schema:
@@ -67651,8 +67821,8 @@ components:
       in: header
       schema:
         type: string
-      description: "`end-mark`: append 32 bytes that show a 200 response to be whole. See
-        `docs/operating/hosting.md#reverse-proxies`."
+      description: "`end-mark`: append 32 bytes that show a 200 response to be whole. Only a zip file or a dump needs that,
+        because it has no `Body-Length`."
     Profile:
       name: profile
       in: path
@@ -71506,6 +71676,11 @@ components:
       schema:
         type: integer
         minimum: 1
+    BodyLength:
+      description: The size of the body before any compression. Discard a body of another size. A large zip file or dump has none.
+      schema:
+        type: integer
+        minimum: 0
     CacheControl:
       description: "`no-store`, or `private, immutable` for what never changes."
       schema:
@@ -71515,7 +71690,7 @@ components:
       schema:
         type: string
     ETagOfOnePiece:
-      description: For `If-None-Match`. Present only if the response is not streamed.
+      description: For `If-None-Match`. A large response may have none.
       schema:
         type: string
     IdempotencyReplayed:

@@ -77,7 +77,7 @@ description: |
     `Prefer: wait=N` with the command or the poll to wait up to N seconds for the result. A retry always names the same operation.
     A poll of a refused operation is 200 with `status: refused`. A command that awaits it gets a 409 problem,
     such as `NotReady`, which is never retryable and has the operation in `operation`.
-  - **Large responses** are streamed. If the transfer fails, discard the partial body and retry.
+  - **Large responses** are sent with their length, apart from zip files and dumps. If the transfer fails, discard the partial body and retry.
   - **Files** of references are sent as they are: as `application/octet-stream` or under their own media type.
     The format and the encoding are detected from the content.
   - **Bodies** are otherwise `application/json`, UTF-8, without `Content-Encoding`, at most 32 levels deep. Unknown or repeated

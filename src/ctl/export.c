@@ -453,7 +453,6 @@ const struct evd_ctl_verb evd_ctl_verb_export_sources = {
 };
 
 static enum evd_ctl_exit stream_zip(struct evd_ctl *ctl, enum evd_ctl_path what) {
-    if (evd_ctl_has(ctl, EVD_CTL_OPTION_FORMAT_VERSION)) return evd_ctl_misuse(ctl, "There is only one format.");
     if (!evd_ctl_has(ctl, EVD_CTL_OPTION_OUTPUT) && isatty(STDOUT_FILENO) == 1)
         return evd_ctl_misuse(ctl, "A zip file is binary; give --output.");
     return stream_text(ctl, what);
@@ -481,7 +480,7 @@ static enum evd_ctl_exit review(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_review = {
     .name = "export review",
     .operands = "",
-    .takes = EXPORTING | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(FORMAT_VERSION) | EVD_CTL_TAKES(FILES),
+    .takes = EXPORTING | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(FILES),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Export all data sets as a zip with a manifest.",
     .example = "evidencectl export review --as-of 2026-03-01 -o review.zip",

@@ -232,7 +232,7 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
     assert.equal(first.status, 200, `${operation.operationId}: ${first.text}`);
     const etag = first.headers.get('etag')!;
     if (etag === null) { // it was made in pieces, so its digest is not known
-      assert.match(operation.responses['200'].description, /Streamed/, operation.operationId);
+      assert.match(operation.responses['200'].description, /made in pieces/, operation.operationId);
       assert.deepEqual([etag, (await anna.ask('HEAD', at)).status, first.headers.get('cache-control')], [null, 200, 'no-store']);
       continue;
     }
