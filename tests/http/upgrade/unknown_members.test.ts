@@ -104,10 +104,10 @@ testUpgrade(
 
     await upgrade(daemon);
     assert.deepEqual((await body(review.admin.get(path))).statements, { ...scope, funding: 'A grant' });
-    await state(3, { funding: 'Two grants' });
+    await state(3, { ...scope, funding: 'Two grants' });
     const { statements, amendments } = await body(review.admin.get(path));
     assert.deepEqual([statements, amendments], [{ ...scope, funding: 'Two grants' }, []]);
-    await state(4, { ...scope, subjects: 'people' });
+    await state(4, { ...scope, subjects: 'people', funding: 'Two grants' });
     const changed = await body(review.admin.get(path));
     assert.equal(changed.amendments[0].summary, "The review's kind of subjects was changed.");
     await verified(review);
