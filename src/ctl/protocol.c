@@ -70,7 +70,7 @@ const struct evd_ctl_verb evd_ctl_verb_protocol_set = {
     EVD_CTL_PROJECT_VERB("protocol set", "FILE", FILE, 1, EVD_CTL_CHANGING, 0),
     .summary = "Replace the protocol's statements.",
     .details = "FILE is the output of protocol show --json, with its statements edited. It is refused if somebody has "
-               "changed them since. The statements kind and subjects stay as they are if FILE leaves them out.",
+               "changed them since. It is also refused if FILE omits a stored one. Set that to null to clear it.",
     .run = set,
 };
 

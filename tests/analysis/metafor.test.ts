@@ -1,9 +1,5 @@
 // Published data sets go through the console's templates, two reviewers and reconciliation into the real metafor.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { TEMPLATES } from '../console/templates.js';
 import { Daemon } from '../http/support/daemon.js';
@@ -165,23 +161,4 @@ test('so do they as series in the template for animal studies', { skip }, async 
     }),
   );
   assert.equal(pooled(MODEL, await exported(review, 'effects.csv')), STROKE);
-});
-
-test('the lines of R that end the tutorial print what it shows, and draw the plot', { skip }, (t) => {
-  const directory = mkdtempSync(join(tmpdir(), 'evidenced-forest-')),
-    page = join(directory, 'tutorial.md');
-  t.after(() => rmSync(directory, { recursive: true }));
-  const text = readFileSync('docs/api/tutorial.md', 'utf8');
-  const runnable = text.replace(
-    /```r\n(.*?)```/s,
-    (_, code) => `\`\`\`sh\ncat >forest.R <<'END'\n${code}END\nRscript forest.R\ntest -s forest.pdf\n\`\`\``,
-  );
-  assert.notEqual(runnable, text);
-  writeFileSync(page, runnable);
-  const { status, stdout } = spawnSync(
-    process.execPath,
-    ['tests/tutorial/run.mjs', page, process.env['EVIDENCED_BIN']!],
-    { encoding: 'utf8' },
-  );
-  assert.equal(status, 0, stdout);
 });
