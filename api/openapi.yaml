@@ -91,7 +91,7 @@ info:
       when nothing changed. Immutable versions may be
       cached indefinitely; everything else is `no-store`. Every `GET` route supports `HEAD`, and `OPTIONS` lists a route's methods.
     - **Blinding**: a reviewer sees counts and their own entry, never what other reviewers answered or decided.
-      In a project with strict blinding, that holds for everybody who could still do the step, until they ask to see the work.
+      That holds for everybody who could still do the step, until they ask to see the work.
       Administrators and reconcilers see members.
     - Every response carries `X-Request-Id`; it is also in a problem's `instance`. Name it when you report a fault.
     - `Upgrade-Status` is `pending` until the server's release is activated, and then `activated`. Release 0.6.0 sends none.
@@ -30087,6 +30087,14 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: omitHidden
+          in: query
+          description: |-
+            Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+            an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
+          schema:
+            type: boolean
+            default: false
         - name: names
           in: query
           description: Add the reviewers' current names. An erased or unset name is empty.
@@ -30191,6 +30199,14 @@ paths:
         - name: idsOnly
           in: query
           description: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
+          schema:
+            type: boolean
+            default: false
+        - name: omitHidden
+          in: query
+          description: |-
+            Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+            an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
           schema:
             type: boolean
             default: false
@@ -30321,6 +30337,14 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: omitHidden
+          in: query
+          description: |-
+            Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+            an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
+          schema:
+            type: boolean
+            default: false
         - name: names
           in: query
           description: Add the reviewers' current names. An erased or unset name is empty.
@@ -30434,6 +30458,14 @@ paths:
         - name: idsOnly
           in: query
           description: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
+          schema:
+            type: boolean
+            default: false
+        - name: omitHidden
+          in: query
+          description: |-
+            Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+            an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
           schema:
             type: boolean
             default: false
@@ -30562,6 +30594,14 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: omitHidden
+          in: query
+          description: |-
+            Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+            an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
+          schema:
+            type: boolean
+            default: false
         - name: names
           in: query
           description: Add the reviewers' current names. An erased or unset name is empty.
@@ -30671,6 +30711,14 @@ paths:
         - name: idsOnly
           in: query
           description: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
+          schema:
+            type: boolean
+            default: false
+        - name: omitHidden
+          in: query
+          description: |-
+            Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+            an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
           schema:
             type: boolean
             default: false
@@ -31072,6 +31120,14 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: omitHidden
+          in: query
+          description: |-
+            Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+            an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
+          schema:
+            type: boolean
+            default: false
         - name: names
           in: query
           description: Add the reviewers' current names. An erased or unset name is empty.
@@ -31266,6 +31322,14 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: omitHidden
+          in: query
+          description: |-
+            Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+            an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
+          schema:
+            type: boolean
+            default: false
         - name: names
           in: query
           description: Add the reviewers' current names. An erased or unset name is empty.
@@ -31382,6 +31446,14 @@ paths:
         - name: idsOnly
           in: query
           description: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
+          schema:
+            type: boolean
+            default: false
+        - name: omitHidden
+          in: query
+          description: |-
+            Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+            an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
           schema:
             type: boolean
             default: false
@@ -31595,6 +31667,14 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: omitHidden
+          in: query
+          description: |-
+            Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+            an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -31699,6 +31779,14 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: omitHidden
+          in: query
+          description: |-
+            Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+            an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
+          schema:
+            type: boolean
+            default: false
         - name: names
           in: query
           description: Add the reviewers' current names. An erased or unset name is empty.
@@ -31795,6 +31883,14 @@ paths:
         - name: idsOnly
           in: query
           description: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
+          schema:
+            type: boolean
+            default: false
+        - name: omitHidden
+          in: query
+          description: |-
+            Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+            an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
           schema:
             type: boolean
             default: false

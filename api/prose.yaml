@@ -90,7 +90,7 @@ description: |
     when nothing changed. Immutable versions may be
     cached indefinitely; everything else is `no-store`. Every `GET` route supports `HEAD`, and `OPTIONS` lists a route's methods.
   - **Blinding**: a reviewer sees counts and their own entry, never what other reviewers answered or decided.
-    In a project with strict blinding, that holds for everybody who could still do the step, until they ask to see the work.
+    That holds for everybody who could still do the step, until they ask to see the work.
     Administrators and reconcilers see members.
   - Every response carries `X-Request-Id`; it is also in a problem's `instance`. Name it when you report a fault.
   - `Upgrade-Status` is `pending` until the server's release is activated, and then `activated`. Release 0.6.0 sends none.

@@ -26,6 +26,7 @@ static const char *with_options(struct evd_ctl *ctl, const char *path, const cha
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_NAMES)) evd_ctl_query(&target, "names", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_READABLE)) evd_ctl_query(&target, "readable", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_FILES)) evd_ctl_query(&target, "files", EVD_TEXT("true"));
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_OMIT_HIDDEN)) evd_ctl_query(&target, "omitHidden", EVD_TEXT("true"));
     if (evd_ctl_has(ctl, EVD_CTL_OPTION_IDS_ONLY)) evd_ctl_query(&target, "idsOnly", EVD_TEXT("true"));
     for (size_t i = 0; i < EVD_COUNT_OF(passed); i++)
         if (evd_ctl_has(ctl, passed[i]))
@@ -107,7 +108,9 @@ static enum evd_ctl_exit answers(struct evd_ctl *ctl) {
 #define EXPORTING                                                                                                      \
     (EVD_CTL_ASKING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(OUTPUT) | EVD_CTL_TAKES(SPREADSHEET_SAFE) |               \
      EVD_CTL_TAKES(SPREADSHEET_RAW) | EVD_CTL_TAKES(BOM) | EVD_CTL_TAKES(AS_OF))
-#define OF_FORM (EXPORTING | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(GOLD) | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(IDS_ONLY))
+#define OF_FORM                                                                                                        \
+    (EXPORTING | EVD_CTL_TAKES(OMIT_HIDDEN) | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(GOLD) | EVD_CTL_TAKES(NAMES) |       \
+     EVD_CTL_TAKES(IDS_ONLY))
 
 const struct evd_ctl_verb evd_ctl_verb_export_answers = {
     .name = "export answers",
@@ -433,9 +436,10 @@ const struct evd_ctl_verb evd_ctl_verb_version_reader_page = {
                                                              .summary = (text),                                        \
                                                              .run = (table)}
 
-TABLE_VERB(decisions, EXPORT_DECISIONS, EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(READABLE),
+TABLE_VERB(decisions, EXPORT_DECISIONS, EVD_CTL_TAKES(OMIT_HIDDEN) | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(READABLE),
            "Export screening votes and adjudications, with reasons.");
-TABLE_VERB(outcomes, EXPORT_OUTCOMES, 0, "Export screening outcomes, one row for each study and profile.");
+TABLE_VERB(outcomes, EXPORT_OUTCOMES, EVD_CTL_TAKES(OMIT_HIDDEN),
+           "Export screening outcomes, one row for each study and profile.");
 TABLE_VERB(screening, EXPORT_SCREENING, EVD_CTL_TAKES(READABLE), "Export screening outcomes, one row for each study.");
 TABLE_VERB(studies, EXPORT_STUDIES, 0, "Export each study's status: active, merged or removed.");
 
@@ -480,7 +484,7 @@ static enum evd_ctl_exit review(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_review = {
     .name = "export review",
     .operands = "",
-    .takes = EXPORTING | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(FILES),
+    .takes = EXPORTING | EVD_CTL_TAKES(NAMES) | EVD_CTL_TAKES(FILES) | EVD_CTL_TAKES(OMIT_HIDDEN),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Export all data sets as a zip with a manifest.",
     .example = "evidencectl export review --as-of 2026-03-01 -o review.zip",

@@ -8,6 +8,9 @@ queries:
   allFields: Changes nothing, because every field is always there. `false` is refused.
   readable: Head the columns with words for people and the questions' labels. The rows stay the same. These headings may change between releases.
   idsOnly: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
+  omitHidden: |
+    Accept a file without the work that blinding hides from you. The header `Withheld` then names what it lacks. Otherwise such
+    an export is `Refused` with the reason `blinded`. To get all of it, ask with `POST /disclosures`.
   names: Add the reviewers' current names. An erased or unset name is empty.
 
 outcomes:

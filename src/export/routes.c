@@ -1,10 +1,12 @@
 /* The routes that export what the reviewers did. */
 #include "export/answers/export.h"
 #include "export/stream/route.h"
+#include "export/stream/withheld.h"
 #include "export/studies/studies.h"
 
 #define STUDIES    &evd_parameter_as_of, &evd_parameter_ids_only
-#define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names
+#define WORK       STUDIES, &evd_parameter_omit_hidden
+#define SESSIONS   &evd_parameter_gold, WORK, &evd_parameter_names
 #define REFERENCES &evd_parameter_as_of, &all_fields
 
 static const struct evd_parameter all_fields = {
@@ -30,10 +32,11 @@ EXPORT(studies, "ExportStudies", "exports/studies.csv", studies, CSV(STUDIES));
 EXPORT(study_sources, "ExportStudySources", "exports/study-sources.csv", study_sources, CSV(&evd_parameter_ids_only));
 EXPORT(readings, "ExportReadings", "exports/readings.csv", readings, CSV(&evd_parameter_ids_only));
 EXPORT(decisions, "ExportDecisions", "exports/decisions.csv", decisions,
-       CSV(STUDIES, &evd_parameter_names, &evd_parameter_unsure, &evd_parameter_readable, &evd_parameter_exposure));
+       CSV(WORK, &evd_parameter_names, &evd_parameter_unsure, &evd_parameter_readable, &evd_parameter_exposure));
 EXPORT(exclusion_quotes, "ExportExclusionQuotes", "exports/exclusion-quotes.csv", exclusion_quotes,
-       CSV(STUDIES, &evd_parameter_names));
-EXPORT(outcomes, "ExportOutcomes", "exports/outcomes.csv", outcomes, CSV(STUDIES));
+       CSV(WORK, &evd_parameter_names));
+EXPORT(outcomes, "ExportOutcomes", "exports/outcomes.csv", outcomes, CSV(WORK));
 EXPORT(screening, "ExportScreening", "exports/screening.csv", screening, CSV(STUDIES, &evd_parameter_readable));
 EXPORT(review, "ExportReview", "exports/review.zip", archive, .content_type = "application/zip",
-       .query = EVD_QUERY(TEXT, &evd_parameter_as_of, &evd_parameter_names, &evd_parameter_files));
+       .query = EVD_QUERY(TEXT, &evd_parameter_as_of, &evd_parameter_names, &evd_parameter_files,
+                          &evd_parameter_omit_hidden));

@@ -104,7 +104,9 @@ story('a default pair is independent, except on the one study that a partner ask
   await visit(ada, 'Exports');
   await unfoldExports(ada);
   const answers = ada.getByRole('listitem').filter({ hasText: 'Reviewers’ answers' });
-  assert.doesNotMatch(await download(ada, answers, 'CSV'), /Less pain/);
+  await click(answers, 'CSV');
+  await sees(answers, 'This file would lack colleagues’ work');
+  assert.doesNotMatch(await download(ada, answers, 'Download without it'), /Less pain/);
   await sees(answers, 'This file is incomplete: it leaves out colleagues’ answers');
   await audit(ada, 'independent-exports');
 

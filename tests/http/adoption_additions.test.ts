@@ -366,7 +366,7 @@ test('after a partial load, a colleague’s additions stay hidden and wait for t
     return steps.flatMap((step) => step.waiting).find(({ kind }) => kind === 'additions')?.forYou;
   };
   const sessionOfBen = `${review.path}/sessions/${(await body(ben.get(review.session()))).sessionId}`;
-  const answersFile = `${review.path}/forms/${review.form}/exports/answers.csv`;
+  const answersFile = `${review.path}/forms/${review.form}/exports/answers.csv?omitHidden=true`;
   await moveIn(review, ada, 'studyId,funded', `${study},yes`);
   await moveIn(review, ben, 'studyId,funded,masked', `${study},yes,no`);
   assert.deepEqual([await owed(review, ada), await owed(review, ben), await waiting()], [1, 0, 1]);

@@ -86,7 +86,7 @@ for (const [roles, votes, isLinked] of [
 test('exports show a reviewing reconciler the votes once they are all in, and everybody else at once', async () => {
   const { review, screening, viewer, study } = await world(['reviewer', 'reconciler'], 'includes');
   const votes = async (person: Caller) =>
-    parseRecords((await person.get(`${review.path}/exports/decisions.csv`)).text)
+    parseRecords((await person.get(`${review.path}/exports/decisions.csv?omitHidden=true`)).text)
       .map((row) => `${row['decision']} ${row['unblinded']}`)
       .sort();
   assert.deepEqual([await votes(viewer), await votes(review.admin)], [[], ['include false']]);

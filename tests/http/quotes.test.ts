@@ -169,7 +169,7 @@ test('an exclusion’s quotes are blinded like its vote', async () => {
   const exclusion = { reason: 'age', quotes: [quote(2, 'All were children')] };
   const table = async (person: Caller) =>
     cells(
-      (await person.get(`${review.path}/exports/exclusion-quotes.csv`)).text,
+      (await person.get(`${review.path}/exports/exclusion-quotes.csv?omitHidden=true`)).text,
       'kind',
       'reasonLabel',
       'quote/page',

@@ -34,9 +34,12 @@ async function exportsOf(review: Review, asOf?: string) {
   const found = { showing: [] as string[], withholding: [] as string[], cut: '' };
   for (const name of FILES) {
     const folder = name === 'review.zip' ? review.path : `${review.path}/forms/${review.form}`;
-    const response = await fetch(`${daemon.api}${folder}/exports/${name}?${asOf ? `asOf=${asOf}` : ''}`, {
-      headers: { authorization: `Bearer ${review.admin.token}` },
-    });
+    const response = await fetch(
+      `${daemon.api}${folder}/exports/${name}?omitHidden=true${asOf ? `&asOf=${asOf}` : ''}`,
+      {
+        headers: { authorization: `Bearer ${review.admin.token}` },
+      },
+    );
     assert.equal(response.status, 200);
     const bytes = new Uint8Array(await response.arrayBuffer());
     const parts = /(xlsx|zip)$/.test(name) ? Object.values(unzipSync(bytes)) : [bytes];

@@ -39,8 +39,8 @@ test('it has criteria, stages, shared tags, frozen flows and removed records, an
     );
   assert.deepEqual(await withheld(), ['workOnRemovedStudies 1', 'files', 'unfinishedWork', 'history']);
   const blinded = Review.of(daemon, await review.member('admin', 'reviewer'), review.project);
-  assert.deepEqual((await withheld(blinded)).slice(0, 2), ['blindedVotes 1', 'blindedTags']);
-  assert.deepEqual((await archive(blinded)).cells('tags.csv', 'tag'), []);
+  assert.deepEqual((await withheld(blinded, '--omit-hidden')).slice(0, 2), ['blindedVotes 1', 'blindedTags']);
+  assert.deepEqual((await archive(blinded, '--omit-hidden')).cells('tags.csv', 'tag'), []);
 });
 
 test('paths keep any script, and the start and extension of a long name', async () => {

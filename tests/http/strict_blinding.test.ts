@@ -155,21 +155,62 @@ test('a blinded lead sees how much each person has done, and the verdicts on set
   assert.equal((await ranked(screening)).hidden, undefined);
 });
 
+test('an export that would lack hidden work is refused, and names both ways on', async () => {
+  const { review, ada, ben, path, first, ask, vote, complete } = await pair();
+  const ofVotes = ['decisions.csv', 'outcomes.csv', 'exclusion-quotes.csv'].map((name) => `${path}/exports/${name}`);
+  const ofAnswers = [
+    'answers.csv',
+    'answers.xlsx',
+    'answers.ndjson',
+    'answers-long.csv',
+    'series.csv',
+    'series.xlsx',
+    'quotes.csv',
+    'manifest.json',
+  ].map((name) => `${path}/forms/${review.form}/exports/${name}`);
+  const zip = `${path}/exports/review.zip`;
+  async function refused(query = '') {
+    const found = [];
+    for (const url of [...ofVotes, ...ofAnswers, zip]) {
+      const { status, json } = await ada.get(`${url}?${query}`);
+      if (status === 200) continue;
+      assert.deepEqual([status, json.outcome, json.reason], [409, 'Refused', 'blinded']);
+      assert.match(json.detail, /POST \/disclosures.*omitHidden=true/);
+      found.push(url);
+    }
+    return found;
+  }
+  assert.deepEqual(await refused(), [], 'nobody has worked yet');
+  await complete(ben, first);
+  assert.deepEqual(await refused(), [...ofAnswers, zip]);
+  await vote(ben, first);
+  assert.deepEqual(await refused(), [...ofVotes, ...ofAnswers, zip]);
+  assert.deepEqual(await refused('omitHidden=true'), []);
+  assert.equal((await ada.get(`${ofAnswers[0]}?gold=true`)).status, 200);
+  await vote(ada, first);
+  assert.deepEqual(await refused(), [...ofAnswers, zip]);
+  await ask(ada, { stage: review.stage });
+  assert.deepEqual(await refused(), []);
+});
+
 test('an export says what it withholds, stays the same at its cut, and is whole after asking', async () => {
   const { review, ada, ben, path, first, ask, vote, complete } = await pair();
   await vote(ben, first);
   await complete(ben, first);
-  const zip = await ada.get(`${path}/exports/review.zip`);
+  const zip = await ada.get(`${path}/exports/review.zip?omitHidden=true`);
   assert.equal(zip.headers.get('withheld'), 'blindedVotes, blindedAnswers');
-  const { manifest } = await archive(review);
+  const { manifest } = await archive(review, '--omit-hidden');
   const counts = Object.fromEntries(manifest.withheld.map(({ kind, count }: Record<string, unknown>) => [kind, count]));
   assert.deepEqual([counts['blindedVotes'], counts['blindedAnswers']], [1, 1]);
-  assert.equal((await body(ada.get(`${path}/forms/${review.form}/exports/manifest.json`))).withheldSessions, 1);
+  assert.equal(
+    (await body(ada.get(`${path}/forms/${review.form}/exports/manifest.json?omitHidden=true`))).withheldSessions,
+    1,
+  );
 
   const exported = async (person: Caller) => {
     const files = [];
     for (const name of ['exports/decisions.csv', `forms/${review.form}/exports/answers.csv`]) {
-      const { text, headers } = await person.get(`${path}/${name}?asOf=${zip.headers.get('as-of')}`);
+      const { text, headers } = await person.get(`${path}/${name}?omitHidden=true&asOf=${zip.headers.get('as-of')}`);
       files.push({ rows: parseRecords(text).length, withheld: headers.get('withheld'), text });
     }
     return files;
@@ -193,7 +234,9 @@ test('an export says what it withholds, stays the same at its cut, and is whole 
 test('a dump needs a request for the whole project', async () => {
   const { ada, path, ask } = await pair();
   await body(ada.post(`${path}/enrolment`, { enrolled: false }));
-  assert.equal(await reasonOf(ada.ask('POST', `${path}/dump-requests`)), 'blinded');
+  const { json } = await ada.ask('POST', `${path}/dump-requests`);
+  assert.equal(json.reason, 'blinded');
+  assert.match(json.detail, /Ask to see the whole project.*omitHidden=true/);
   await ask(ada, { wholeProject: true });
   await body(ada.ask('POST', `${path}/dump-requests`));
 });
@@ -235,7 +278,10 @@ test('evidencectl asks and lists', async () => {
     spawnSync(`${process.env['EVIDENCED_BIN']}/evidencectl`, [...words, ...common], { encoding: 'utf8' });
   assert.equal(ctl('blinding', 'strict').status, 0);
   await vote(ben, first);
-  assert.match(ctl('export', 'decisions').stderr, /This file is incomplete/);
+  const refused = ctl('export', 'decisions');
+  assert.deepEqual([refused.status === 0, refused.stdout], [false, '']);
+  assert.match(refused.stderr, /evidencectl blinding ask.*--omit-hidden/s);
+  assert.match(ctl('export', 'decisions', '--omit-hidden').stderr, /This file is incomplete/);
   assert.equal(ctl('blinding', 'ask', review.stage, '--study', first).status, 0);
   assert.equal(ctl('blinding', 'ask', 'project').status, 0);
   assert.equal(ctl('export', 'decisions').stderr, '');
@@ -251,7 +297,7 @@ test('a stage with a profile and a form cannot be made to count the sessions on 
   assert.equal(await reasonOf(ada.post(`${both.path}/complete`, { dryRun: true })), 'blinded');
   assert.equal(await reasonOf(ada.ask('POST', `${path}/forms/${review.form}/previews`)), 'blinded');
   assert.equal(
-    (await ada.get(`${path}/forms/${review.form}/exports/answers.csv`)).headers.get('withheld'),
+    (await ada.get(`${path}/forms/${review.form}/exports/answers.csv?omitHidden=true`)).headers.get('withheld'),
     'blindedVotes',
   );
   await ask(ada, { stage: both.stage });

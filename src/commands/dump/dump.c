@@ -26,7 +26,8 @@ static struct evd_outcome refuse_caller(struct evd_call *call) {
                            sees_all ? "" : " and ask to see all of its work"));
     if (sees_all) return evd_ok();
     return evd_refused(EVD_REASON_BLINDED,
-                       EVD_TEXT("A dump holds all of your colleagues' work. Ask to see the whole project first."));
+                       EVD_TEXT("A dump holds all of your colleagues' work, or it could not be loaded. Ask to see the "
+                                "whole project first, or export review.zip with omitHidden=true instead."));
 }
 
 static void request_read(struct evd_call *call) {

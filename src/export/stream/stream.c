@@ -128,6 +128,7 @@ void evd_export_stream_read(struct evd_call *call, const struct evd_export_sourc
 struct evd_outcome evd_export_stream_refuse(struct evd_call *call) {
     struct evd_export_stream *stream = call->stream.carried;
     struct evd_outcome outcome = evd_cut_refuse(call);
+    if (outcome.code == EVD_OK) outcome = evd_withheld_refuse(call, stream);
     if (outcome.code != EVD_OK || call->cut.stamp == 0) return outcome;
     if (stream->sheet.is_staged) return evd_sheet_refuse(&stream->sheet, call);
     return stream->part.source->refuse == NULL ? evd_ok() : stream->part.source->refuse(call, stream);

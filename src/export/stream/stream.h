@@ -64,6 +64,7 @@ struct evd_export_stream {
     struct evd_export_archive *archive;
     struct evd_export_rehearsal *rehearsal; /* see withheld.h; NULL before and after it */
     bool is_rehearsed;
+    bool skipped_blinding; /* it holds work, and the caller was not strictly blinded when it began */
     evd_uuid cache_id;
     uint64_t revision;      /* of the project in the first run; 0: the file is not to be cached */
     struct evd_text cached; /* the cut, then the whole file; empty after a miss */

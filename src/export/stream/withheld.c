@@ -5,6 +5,8 @@
 #include "evidenced/workflow/history.h"
 #include "export/answers/export.h"
 
+const struct evd_parameter evd_parameter_omit_hidden = {.name = "omitHidden", .kind = EVD_PARAMETER_FLAG};
+
 struct evd_export_rehearsal {
     struct evd_export_part requested;
     struct {
@@ -39,6 +41,10 @@ static void add_sessions(struct evd_call *call, struct evd_export_rehearsal *reh
         EVD_LIST_PUT(call->arena, rehearsal->parts, NULL, &part);
 }
 
+static bool is_strictly_blinded(const struct evd_call *call) {
+    return !evd_totals_are_visible(call->membership, EVD_SLOT_PROFILE, evd_uuid_nil());
+}
+
 void evd_rehearsal_begin(struct evd_call *call, struct evd_export_stream *stream) {
     struct evd_export_rehearsal rehearsal = {.requested = stream->part};
     const struct evd_export_part *part = &rehearsal.requested, votes = {.source = &evd_source_outcomes};
@@ -54,6 +60,7 @@ void evd_rehearsal_begin(struct evd_call *call, struct evd_export_stream *stream
         }
     }
     stream->is_rehearsed = true;
+    stream->skipped_blinding = !is_strictly_blinded(call) && (holds_votes(part->source) || holds_sessions(part));
     if (rehearsal.parts.count == 0) return;
     stream->part = rehearsal.parts.items[--rehearsal.parts.count];
     stream->rehearsal = evd_arena_copy(call->arena, &rehearsal, sizeof rehearsal);
@@ -72,4 +79,18 @@ void evd_rehearsal_advance(struct evd_call *call, struct evd_export_stream *stre
     }
     stream->part = rehearsal->requested;
     stream->rehearsal = NULL;
+}
+
+struct evd_outcome evd_withheld_refuse(const struct evd_call *call, const struct evd_export_stream *stream) {
+    if (!is_strictly_blinded(call)) return evd_ok();
+    if (stream->skipped_blinding)
+        return evd_refused(EVD_REASON_BLINDED, EVD_TEXT("Work was hidden from you during this export. Export again."));
+    if (!(call->cut.withholds_votes || call->cut.withholds_answers) ||
+        evd_call_argument(call, &evd_parameter_omit_hidden).number != 0)
+        return evd_ok();
+    return evd_refused(
+        EVD_REASON_BLINDED,
+        EVD_TEXT("This export would lack colleagues' work on studies that you could still review. Ask to "
+                 "see that work (POST /disclosures, or `evidencectl blinding ask`), or accept the "
+                 "omission (omitHidden=true, or --omit-hidden)."));
 }

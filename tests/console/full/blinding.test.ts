@@ -44,17 +44,20 @@ story('a project that a program created hides work in the exports, and its compl
   await sees(voting, 'Others vote without seeing yours. Exceptions are recorded.');
 
   const page = await open(lead, `${project}/exports`);
-  async function answers() {
-    await unfoldExports(page);
-    return download(page, page.getByRole('listitem').filter({ hasText: 'Reviewers’ answers' }), 'CSV');
-  }
-  assert.doesNotMatch(await answers(), /987654/);
+  await unfoldExports(page);
+  const answers = page.getByRole('listitem').filter({ hasText: 'Reviewers’ answers' });
+  await click(answers, 'CSV');
+  await sees(answers, 'This file would lack colleagues’ work');
+  await audit(page, 'blinding-export-refused');
+  await click(answers, 'Ask to see all work');
+  await answers.getByText('This file would lack').waitFor({ state: 'detached' });
+  assert.match(await download(page, answers, 'CSV'), /987654/);
 
-  await visit(page, 'Project');
-  await click(page, 'Archive');
-  await sees(card(page, 'Complete copy'), 'you must first ask to see it');
-  await click(page, 'Ask to see all work');
-  await Promise.all([page.waitForEvent('download'), click(page, 'Download a complete copy')]);
+  await body(review.admin.post(`${review.path}/enrolment`, { enrolled: false }));
+  const settings = await open(await review.member('admin'), `${project}/settings`);
+  await sees(card(settings, 'Complete copy'), 'you must first ask to see it');
+  await click(settings, 'Ask to see all work');
+  await Promise.all([settings.waitForEvent('download'), click(settings, 'Download a complete copy')]);
 });
 
 story('the stopping test is hidden while it would reveal a vote, until the lead asks for the stage', async () => {

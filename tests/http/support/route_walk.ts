@@ -25,8 +25,12 @@ function* urls(ids: Record<string, string>): Generator<[name: string, url: strin
       /\{(\w+)\}/g,
       (_, name: string) => ids[`${path.split('/')[4]}/${name}`] ?? ids[name] ?? newKey(),
     );
-    const gold = operation.parameters?.some(({ name }) => name === 'gold') ? ['gold=true'] : [];
-    for (const [at, query] of ['', ...(queries[operation.operationId] ?? []), ...gold].entries())
+    const flags = ['gold', 'omitHidden'].filter((flag) => operation.parameters?.some(({ name }) => name === flag));
+    for (const [at, query] of [
+      '',
+      ...(queries[operation.operationId] ?? []),
+      ...flags.map((flag) => `${flag}=true`),
+    ].entries())
       yield [`${operation.operationId} ${at}`, `${url}?${query}`];
   }
 }

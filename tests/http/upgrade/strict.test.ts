@@ -68,10 +68,14 @@ testUpgrade('an old project is blinded by role until the activation, and then st
 
   await replace(daemon, null, { activation: 'hold' });
   const methods = async () => (await ada.get(`${path}/exports/methods.txt`)).text;
+  const votes = (query = '') => ada.get(`${path}/exports/decisions.csv${query}`);
   assert.doesNotMatch(await methods(), /Blinding hides/);
+  assert.equal((await votes()).headers.get('withheld'), 'blindedVotes');
   await activate(daemon);
   assert.deepEqual(await sight(), STRICT);
   assert.match(await methods(), /Blinding hides/, 'a report from before the activation is not served again');
+  assert.equal((await votes()).json.reason, 'blinded');
+  assert.equal((await votes('?omitHidden=true')).headers.get('withheld'), 'blindedVotes');
   assert.deepEqual((await body(ada.get(`${path}/disclosures`))).items, []);
   assert.deepEqual((await work(ada, second)).classes, UNKNOWN);
   await assertOnlyEarlierWorkIsInDoubt(team);

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
-import { Choice, Download } from '../../ui/controls';
+import { Choice } from '../../ui/controls';
 import { Card, Loaded, Page } from '../../ui/layout';
 import { UpdateNote } from '../../components/versions/update-note';
 import { useRead, useAll } from '../../api/query';
@@ -14,11 +14,13 @@ import {
   PROJECT_DOWNLOADS,
   savedName,
   type DownloadRow,
+  type Files,
   type FormScope,
 } from '../../components/exports/downloads';
 import { EarlierDay } from '../../components/prisma/earlier-day';
 import { useAsOf } from '../../components/prisma/flow-scope';
 import { WithheldNote } from './withheld-note';
+import { ExportFile } from './export-file';
 import { Fold } from './fold';
 import { PaperCard } from './paper-card';
 import { hasJudgements } from '../../rules/measures';
@@ -26,7 +28,7 @@ import { resultDownloads } from './results-downloads';
 
 type DownloadsProps<Scope> = { rows: DownloadRow<Scope>[]; scope: Scope; formName?: string };
 
-function Downloads<Scope>({ rows, scope, formName }: DownloadsProps<Scope>) {
+function Downloads<Scope extends { api: Files }>({ rows, scope, formName }: DownloadsProps<Scope>) {
   return (
     <ul class="list">
       {rows.map(({ title, about, files }) => (
@@ -36,9 +38,13 @@ function Downloads<Scope>({ rows, scope, formName }: DownloadsProps<Scope>) {
             <p class="muted">{about}</p>
           </div>
           {files.map(({ name, label, load }) => (
-            <Download name={savedName([formName, title, label], name)} load={() => load(scope)}>
+            <ExportFile
+              name={savedName([formName, title, label], name)}
+              api={scope.api}
+              load={(api) => load({ ...scope, api })}
+            >
               {label ?? extensionOf(name).toUpperCase()}
-            </Download>
+            </ExportFile>
           ))}
         </li>
       ))}
