@@ -189,10 +189,12 @@ static void pin_forms_and_stages(void) {
                                         "get commandLedger 1\n"
                                         "scan stage 0\n"
                                         "get form 1\n"
+                                        "get definitionGuard 1\n"
                                         "scan stage 0\n"
                                         "insert commandLedger 1\n"
                                         "insert stage 1\n"
                                         "insert settingsVersion 1\n"
+                                        "insert definitionGuard 1\n"
                                         "replace form 1\n"),
                                     "id");
     house.form_version = ids.version = id_in(pin(&evd_command_publish_form, ids, house.admin, "{\"baseVersion\":2}",

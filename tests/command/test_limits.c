@@ -18,7 +18,7 @@
 /* The second house is another daemon on the same store, so no lane puts the two commands in order. */
 static struct house house, beside;
 static struct evd_arena arena;
-static evd_uuid profile, screening, *studies;
+static evd_uuid profile, screening, stages[2], *studies;
 static unsigned key = 1000;
 
 static void begin(void) {
@@ -110,6 +110,37 @@ static struct reply start_run(struct house *at, unsigned number) {
     return post(
         at, &evd_command_start_model_run, (struct evd_ids){.stage = screening}, 0,
         json_of("{'profileVersion':1,'model':'m%u','origin':'https://models.test','prompt':'Screen.'}", number));
+}
+
+static void fill_runs(void) {
+    add_screening();
+    fill(start_run, EVD_MOST_MODEL_RUNS - 1);
+}
+
+static struct reply add_stage(struct house *at, unsigned number) {
+    return post(at, &evd_command_create_stage, (struct evd_ids){0}, 0, json_of("{'name':'S%u'}", number));
+}
+
+static void fill_stages(void) {
+    fill(add_stage, 200 - 2 - 1);
+}
+
+static struct reply add_ranked_stage(struct house *at, unsigned number) {
+    return post(at, &evd_command_create_stage, (struct evd_ids){0}, 0,
+                json_of("{'name':'S%u','profileId':'%s','order':'priority'}", number, id_text(profile)));
+}
+
+static struct reply rank_stage(struct house *at, unsigned number) {
+    if (number == LATECOMER) return add_ranked_stage(at, number);
+    return post(at, &evd_command_publish_stage_settings, (struct evd_ids){.stage = stages[number]}, 0,
+                json_of("{'baseVersion':1,'order':'priority'}"));
+}
+
+static void fill_ranked_stages(void) {
+    add_screening();
+    stages[0] = screening;
+    stages[1] = create(&evd_command_create_stage, json_of("{'name':'T','profileId':'%s'}", id_text(profile)));
+    fill(add_ranked_stage, EVD_RANKED_STAGES - 1);
 }
 
 static struct reply bind_stage(struct house *at, unsigned number) {
@@ -243,6 +274,10 @@ static const struct limit {
     enum precision precision;
     enum evd_outcome_code refusal;
 } limits[] = {
+    {"model runs", fill_runs, start_run, EXACT, EVD_SIZE_LIMIT_EXCEEDED},
+    {"stages", fill_stages, add_stage, EXACT, EVD_SIZE_LIMIT_EXCEEDED},
+    {"new stages with priority order", fill_ranked_stages, add_ranked_stage, EXACT, EVD_SIZE_LIMIT_EXCEEDED},
+    {"stages changed to priority order", fill_ranked_stages, rank_stage, EXACT, EVD_SIZE_LIMIT_EXCEEDED},
     {"stages of a form", fill_bound_stages, bind_stage, EXACT, EVD_SIZE_LIMIT_EXCEEDED},
     {"members", fill_members, add_member, EXACT, EVD_SIZE_LIMIT_EXCEEDED},
     {"files of a study", fill_files, upload, EXACT, EVD_SIZE_LIMIT_EXCEEDED},

@@ -37,7 +37,7 @@ static const struct {
     {&evd_command_rename_project, "{'name':'N'}", 10, false},
     {&evd_command_rename_form, "{'name':'N'}", 5, false},
     {&evd_command_rename_stage, "{'name':'N'}", 5, false},
-    {&evd_command_publish_stage_settings, "{'baseVersion':1,'capacity':{'target':2}}", 17, false},
+    {&evd_command_publish_stage_settings, "{'baseVersion':1,'capacity':{'target':2}}", 19, false},
     {&evd_command_complete_stage, "{}", 10, true},
     {&evd_command_list_fences, NULL, 7, true},
     {&evd_command_cancel_operation, NULL, 5, true},

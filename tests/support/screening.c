@@ -237,7 +237,7 @@ static void run_model(struct house *house, void (*budgeted)(const struct evd_com
     run->ids.stage = imports_id(&run->last, "id");
     step(run, &evd_command_decide, 1, 0, json_of("{'profileVersion':1,'decision':'exclude'}"));
     run->ids.study = evd_uuid_nil();
-    step(run, &evd_command_start_model_run, 0, 9, screening_body(&evd_command_start_model_run));
+    step(run, &evd_command_start_model_run, 0, 11, screening_body(&evd_command_start_model_run));
     run->ids.run = imports_id(&run->last, "id");
     step(run, &evd_command_list_model_runs, 0, 3, NULL);
     step(run, &evd_command_list_model_questions, 0, 9, NULL);

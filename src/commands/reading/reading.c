@@ -4,6 +4,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/level.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/forms.h"
 
 #include <assert.h>
 
@@ -38,12 +39,14 @@ static void write_receipt(struct evd_call *call) {
 
 struct starting {
     const struct evd_stage_rules *rules;
+    const struct evd_definition_guard *guard;
     size_t run_count;
 };
 
 static void start_read(struct evd_call *call) {
     struct starting *state = EVD_CALL_STATE(call, starting);
     const struct evd_model_run *const *runs;
+    EVD_WANT(call, DEFINITION_GUARD, call->ids.project, &state->guard);
     state->rules = evd_workflow_stage(evd_workflow_read(call), call->ids.stage);
     state->run_count = evd_model_runs_read(call, &runs);
 }
@@ -78,6 +81,7 @@ static void start_derive(struct evd_call *call) {
                                 .started_by = call->caller,
                                 .started_at = call->now_ms};
     EVD_INSERT_RECORD(call, model_run, &run);
+    evd_definition_guard_write(call, state->guard); /* of two concurrent starts, the second then counts the first */
     call->effects.is_audited = true;
     evd_receipt_of_record(call, &run.base);
 }

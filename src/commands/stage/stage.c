@@ -11,6 +11,7 @@
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/forms.h"
 #include "evidenced/workflow/settings.h"
 
 enum { MOST_STAGES = 200 }; /* commands on studies read them all */
@@ -23,12 +24,14 @@ struct settings_change {
     const struct evd_profile *profile, *required;
     const struct evd_stage *const *siblings; /* the project's other stages; read only for a new stage */
     size_t sibling_count;
+    const struct evd_definition_guard *guard;
     bool creates_profile;
     bool lacks_last_screening; /* a new stage would follow it, but the screening branches */
     bool clears_unknown_member;
 };
 
 static void want_bindings(struct evd_call *call, struct settings_change *change) {
+    EVD_WANT(call, DEFINITION_GUARD, call->ids.project, &change->guard);
     EVD_WANT(call, FORM, change->settings.form, &change->form);
     EVD_WANT(call, PROFILE, change->settings.profile, &change->profile);
     EVD_WANT(call, PROFILE, change->settings.requires_include, &change->required);
@@ -107,6 +110,8 @@ static void write_settings(struct evd_call *call, struct settings_change *change
     settings->base.id = evd_settings_version_id(call->ids.project, settings->stage, settings->seq);
     settings->capacity = capacity;
     EVD_INSERT_RECORD(call, settings_version, settings);
+    /* The limits and the check for cycles read the other stages, so a concurrent change of one must conflict. */
+    evd_definition_guard_write(call, change->guard);
     if (change->old != NULL && change->old->form != NULL && change->old->form != change->form)
         evd_form_unbind(call, change->old->form, settings->stage);
     if (!binds_anew(change) && capacity == NULL) return;
