@@ -324,6 +324,7 @@ static const struct evd_type *const declared[] = {
 #define EVD_RECORD(T, COLLECTION) &evd_type_##T,
 #define EVD_STRUCT(T)             &evd_type_##T,
 #define EVD_FIELD(...)
+#define EVD_TRACKED(...)
 #define EVD_REF(...)
 #define EVD_NUMBER(...)
 #define EVD_STRING(...)
