@@ -208,8 +208,8 @@ static void pin_forms_and_stages(void) {
                                                  "scan form 1\n"
                                                  "insert commandLedger 1\n"
                                                  "insert formVersion 1\n"
-                                                 "insert definitionGuard 1\n"
-                                                 "replace form 1\n"),
+                                                 "replace form 1\n"
+                                                 "replace definitionGuard 1\n"),
                                              "formVersionId");
     pin_view(&evd_command_get_form, ids, person(1), "get membership 1\nget form 1\nget formDraft 1\n");
     pin_view(&evd_command_list_forms, ids, person(1), "get membership 1\nscan form 1\n");
