@@ -624,7 +624,7 @@ static void pin_protocol(void) {
     const struct evd_ids ids = {.project = house.project};
     char version[EVD_UUID_TEXT_BYTES + 1];
     (void)id_in(pin(&evd_command_set_protocol, ids, house.admin, "{\"baseVersion\":0,\"statements\":{}}",
-                    "get membership 1\nget commandLedger 1\nget protocolEntry 1\nget protocolHead 1\n"
+                    "get membership 1\nget commandLedger 1\nget protocolHead 1\n"
                     "insert commandLedger 1\ninsert protocolEntry 1\ninsert protocolHead 1\n"),
                 "id");
     (void)id_in(pin(&evd_command_describe_search, ids, house.admin, "{\"baseVersion\":0,\"source\":\"Embase\"}",
