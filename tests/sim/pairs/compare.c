@@ -205,7 +205,7 @@ static void vary_query(struct walk *walk, struct request request) {
 static void read_route(struct walk *walk, struct request request) {
     if (walk->as_of != NULL && !give(&request, "asOf", walk->as_of)) return;
     if (send_to_both(walk, &request).code != EVD_OK && give(&request, "omitHidden", "true"))
-        (void)send_to_both(walk, &request);
+        walk->pair->partial_exports += send_to_both(walk, &request).code == EVD_OK;
     if (give(&request, "stage", id_text(walk, request.ids.stage))) (void)send_to_both(walk, &request);
     vary_query(walk, request);
 }

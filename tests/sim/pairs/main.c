@@ -232,6 +232,7 @@ START_TEST(an_approval_does_not_tell_an_unfinished_reviewer_whether_the_others_a
     prepare_viewer(&pair, "'reviewer','admin'");
     pair_expect_difference(&pair);
     pair_compare(&pair);
+    ck_assert_uint_gt(pair.partial_exports, 0);
     close_pair(&pair);
 }
 END_TEST
@@ -255,6 +256,7 @@ START_TEST(the_tally_of_a_closed_stage_does_not_tell_a_vote_even_after_its_study
     for (unsigned i = 0; i < WORLDS; i++)
         ck_assert(step_remove_study(&pair.worlds[i].chain, pair.change));
     pair_compare(&pair);
+    ck_assert_uint_gt(pair.partial_exports, 0);
     close_pair(&pair);
 }
 END_TEST

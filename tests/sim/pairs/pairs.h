@@ -41,7 +41,8 @@ struct pair {
     evd_uuid gold;        /* that its study had then */
     unsigned viewer;
     evd_uuid saved_version;
-    unsigned served; /* routes that gave the viewer a result, in the last comparison */
+    unsigned served;          /* routes that gave the viewer a result, in the last comparison */
+    unsigned partial_exports; /* that she got only by accepting the omission, in all comparisons */
 };
 
 /* Its rules of what is hidden follow docs/api/blinding.md, and call none of the product's. */
