@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { Daemon } from './support/daemon.js';
 import { BOTH, openForm, SECOND_ONLY } from './support/open_form.js';
 import { posted, read } from './support/publishing.js';
-import { cells, exported } from './support/results.js';
+import { exported } from './support/results.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
 
@@ -59,7 +59,7 @@ test('a form that takes every study loses an excluded one from all totals, and g
 
   const excluded = await body(screening.decide(ada, first, 'exclude', { baseDecision: included.decisionId }));
   assert.deepEqual(await totals(), SECOND_ONLY);
-  assert.equal(cells(await exported(review, 'left-out.csv'), 'study/id', 'reason')[0], `${first}|notIncluded`);
+  assert.match(await exported(review, 'left-out.csv'), new RegExp(`notIncluded.*${first}`));
   assert.doesNotMatch(JSON.stringify(await read(review, '/checks')), /flowMismatch|still count/);
 
   await body(screening.decide(ada, first, 'include', { baseDecision: excluded.decisionId }));

@@ -72,10 +72,7 @@ test('gold of a study that left the review is not exported, and returns with the
     formId: review.form,
     requiresInclude: made.abstracts.profile,
   });
-  assert.deepEqual(
-    [await made.states(), await made.states(meanwhile)],
-    [['0 current', '1 current', '2 current'], ['0 current']],
-  );
+  assert.deepEqual([await made.states(), await made.states(meanwhile)], [['0 current', '1 current'], ['0 current']]);
   await verified(review);
 });
 

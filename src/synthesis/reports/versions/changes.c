@@ -151,6 +151,9 @@ static void read_fates(struct comparison *comparison) {
     evd_uuid_map_init(&comparison->fates, comparison->arena, before->summary.studies.count + 1);
     for (size_t i = 0; i < before->summary.studies.count; i++)
         want_fate(comparison, before->summary.studies.items[i].id, &ids);
+    for (size_t i = 0; before->drops_former_gold && i < before->summary.analyses.count; i++)
+        for (size_t at = 0; at < before->summary.analyses.items[i].rows.count; at++)
+            want_fate(comparison, before->summary.analyses.items[i].rows.items[at].study, &ids);
     for (const struct evd_form_data *form = before->state.data->forms; form != NULL; form = form->next)
         for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
             want_fate(comparison, study->id, &ids);
