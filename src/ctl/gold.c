@@ -97,7 +97,7 @@ const struct evd_ctl_verb evd_ctl_verb_task_retract = {
     EVD_CTL_PROJECT_VERB("task retract", "", TEXT, 0, EVD_CTL_CHANGING | EVD_CTL_TAKES(BASE_VALUE),
                          ON_TASK | EVD_CTL_TAKES(REASON)),
     .summary = "Take a study's gold out of exports, and reopen its task.",
-    .details = "--base is the gold's id. Without it, the verb only names the current one.",
+    .details = "Give the gold's id as --base. Without it, the verb only names the current one.",
     .example = "evidencectl task retract --form $FORM --study $STUDY --base $GOLD --reason 'Wrong paper'",
     .run = retract_gold,
 };
