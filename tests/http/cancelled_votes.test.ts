@@ -15,8 +15,6 @@ after(() => daemon.done());
 async function pair({ roles = ['reviewer', 'reconciler'] as Schemas['Role'][], consensus = true } = {}) {
   const review = await Review.create(daemon);
   const { admin, path } = review;
-  await body(admin.post(`${path}/blinding`, { blinding: 'strict' }));
-  await body(admin.post(`${path}/disclosures`, { wholeProject: true }));
   const [ada, bea] = [await review.member(...roles), await review.member(...roles)];
   await review.addStudies([{ title: 'A trial' }]);
   const screening = await Screening.add(review, { agreement: { mode: 'dual', consensus } });

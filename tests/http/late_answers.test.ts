@@ -25,8 +25,6 @@ const PARTNER: Schemas['Role'][] = ['reviewer', 'reconciler'];
 async function finished({ roles = PARTNER, ofBen = {} as Answers } = {}) {
   const review = await Review.create(daemon);
   const { admin, path } = review;
-  await body(admin.post(`${path}/blinding`, { blinding: 'strict' }));
-  await body(admin.post(`${path}/disclosures`, { wholeProject: true }));
   const [ada, ben] = [await review.member(...roles), await review.member('reviewer')];
   await review.addForm({ target: 2 }, FIRST);
   await body(admin.post(`${path}/forms/${review.form}/consensus`, { consensus: true }));
@@ -186,4 +184,15 @@ test('completing again on a version that adds nothing changes nothing', async ()
   await answer(ben, { country: 'Peru' });
   await answer(ada, { country: 'Peru' });
   assert.deepEqual(await reported(), ['independent']);
+});
+
+test('another form that shares the new question can have shown his answer', async () => {
+  const { review, ada, ben, answer, publish, reported } = await finished();
+  const { form, stage } = await review.addForm({ target: 1 }, [text('funder')]);
+  await settled(review);
+  await body(ben.post(`${review.session(undefined, form)}/complete`, review.body(FUNDER, { stage })));
+  await publish(ASK, [...FIRST, text('funder')]);
+  await answer(ada, FUNDER);
+  await answer(ben, FUNDER);
+  assert.deepEqual(await reported(), ['unknown']);
 });

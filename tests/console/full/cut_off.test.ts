@@ -6,7 +6,7 @@ import { Extraction } from '../../http/support/extraction.js';
 import { find, paper, read } from '../../http/support/merging.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
-import { click, closeTab, failRequests, reloadDuring, sees, textbox, saveStage } from '../browser.js';
+import { click, closeTab, failRequests, reloadDuring, sees, textbox } from '../browser.js';
 import { daemon, open, setUpStories, story } from '../stories.js';
 import { giveReason } from '../reasons.js';
 

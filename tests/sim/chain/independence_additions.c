@@ -159,10 +159,12 @@ static enum mark run_round(struct round *round) {
 void independence_run_additions(struct chain *chain, unsigned marks[MARKS]) {
     chain->action = "a round of late answers";
     chain_must(chain, &evd_command_create_project, ADMIN,
-               json_of("{'name':'Late','blinding':'strict','setup':{'stages':[{'name':'2','form':{"
+               json_of("{'name':'Late','setup':{'stages':[{'name':'2','form':{"
                        "'capacity':{'target':2},'questions':[{'id':'q1','label':'Q1','kind':'text'}]}}]}}"));
     chain->house.project = chain->ids.project = imports_id(&chain->last, "id");
     chain->house.admin = person(ADMIN);
+    chain_must(chain, &evd_command_set_member, ADMIN,
+               json_of("{'investigatorId':%s,'roles':['observer']}", ID(person(OBSERVER))));
     chain_must(chain, &evd_command_request_disclosure, ADMIN, json_of("{'wholeProject':true}"));
     const json_t *stages = json_object_get(chain_must(chain, &evd_command_list_stages, ADMIN, NULL), "items");
     const struct reply stage = {.body = json_array_get(stages, 0)};
