@@ -196,3 +196,12 @@ test('another form that shares the new question can have shown his answer', asyn
   await answer(ben, FUNDER);
   assert.deepEqual(await reported(), ['unknown']);
 });
+
+test('a reviewer who could read the final answers is not independent after the lead has withdrawn her form', async () => {
+  const { review, ada, answer } = await finished({ roles: ['reviewer'] });
+  const { sessionId, versionId: baseVersion } = await body(ada.get(review.session()));
+  const session = `${review.path}/sessions/${sessionId}`;
+  await body(review.admin.post(`${taskPath(review)}/reviewers/${ada.id}/release`, { baseVersion }));
+  await answer(ada, {});
+  assert.equal((await body(review.admin.get(session))).exposureClass, 'unknown');
+});

@@ -63,10 +63,10 @@ static bool answers_additions(const struct evd_session_reads *read, const struct
 static void mark_exposure(const struct evd_call *call, const struct evd_session_reads *read,
                           const struct evd_session_outcome *outcome, struct evd_form_session_version *version) {
     const struct evd_form_session_version *base = read->base_version;
-    bool is_own = evd_uuid_is_nil(version->actor); /* somebody else's command shows the author nothing */
+    bool is_own = evd_uuid_is_nil(version->actor);
     enum evd_exposure_class access = is_own
                                          ? evd_version_access_class(call->membership, read->study, version->form, base)
-                                         : EVD_EXPOSURE_INDEPENDENT;
+                                         : evd_imposed_version_class(read->study, version->form, outcome->kind, base);
     if (shares_readable_answers(read)) access = evd_exposure_worse(access, EVD_EXPOSURE_UNKNOWN);
     if (read->by_messages != EVD_NONE_OF_exposure_class) access = evd_exposure_worse(access, read->by_messages);
     const enum evd_exposure_class late =

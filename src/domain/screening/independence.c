@@ -265,6 +265,14 @@ enum evd_exposure_class evd_version_access_class(const struct evd_membership *au
                         evd_version_may_have_been_handed_in(base) || was_ready_for(study, form, base));
 }
 
+enum evd_exposure_class evd_imposed_version_class(const struct evd_study *study, evd_uuid form,
+                                                  enum evd_version_kind kind,
+                                                  const struct evd_form_session_version *base) {
+    const bool ends_access = kind == EVD_VERSION_WITHDRAW && base != NULL && base->kind.value == EVD_VERSION_COMPLETE;
+    const bool has_gold = !evd_uuid_is_nil(evd_task_latest_snapshot(evd_task_find(study, form)));
+    return ends_access && has_gold ? EVD_EXPOSURE_UNKNOWN : EVD_EXPOSURE_INDEPENDENT;
+}
+
 bool evd_form_was_readable(const struct evd_membership *author, const struct evd_study *study, evd_uuid form) {
     if (colleague_start(author, study, form).at == 0) return false;
     const struct evd_summary_member *own = evd_task_reviewer(study, form, author->investigator);

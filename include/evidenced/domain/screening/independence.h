@@ -69,6 +69,14 @@ enum evd_exposure_class evd_vote_class(const struct evd_membership *author, cons
 enum evd_exposure_class evd_version_access_class(const struct evd_membership *author, const struct evd_study *study,
                                                  evd_uuid form, const struct evd_form_session_version *base);
 
+/**
+ * The same for a version that somebody else writes in the author's name, which shows her nothing. But a withdrawal ends
+ * her access to the gold, so it must record that she had it.
+ */
+enum evd_exposure_class evd_imposed_version_class(const struct evd_study *study, evd_uuid form,
+                                                  enum evd_version_kind kind,
+                                                  const struct evd_form_session_version *base);
+
 /** Is `base` (NULL: none) a Complete, or an administrator's withdrawal, which may have ended a completed session? */
 bool evd_version_may_have_been_handed_in(const struct evd_form_session_version *base);
 
