@@ -58,6 +58,17 @@ static bool correct_vote(struct independence *model, struct target at) {
     return true;
 }
 
+static bool withdraw_vote(struct independence *model, struct target at) {
+    if (!step_withdraw_vote(model->chain, at)) return false;
+    independence_note_withdrawal(model, at);
+    return true;
+}
+
+/* A withdrawal at random seldom comes before the second vote. */
+static bool undo_first_vote(struct independence *model, struct target at) {
+    return model->histories[at.stage][at.study].vote_count == 1 && withdraw_vote(model, at);
+}
+
 /* Each version has another note, so none repeats the one before it. The values agree. */
 static bool extract(struct independence *model, struct target at) {
     struct chain *chain = model->chain;
@@ -81,7 +92,10 @@ static bool extract(struct independence *model, struct target at) {
 /* The version before the withdrawal may have been a Complete, and the rule does not look that far back. */
 static bool withdraw_session(struct independence *model, struct target at) {
     if (!step_withdraw_session(model->chain, at)) return false;
-    model->histories[EXTRACTION][at.study].members[at.who].has_handed_in = true;
+    if (at.who == ADMIN) /* her own withdrawal is classed like a Save */
+        independence_note_work(model, at, false);
+    else
+        model->histories[EXTRACTION][at.study].members[at.who].has_handed_in = true;
     return true;
 }
 
@@ -97,8 +111,9 @@ static const struct action {
     {"ask_for_stage", 1, ABSTRACTS, EXTRACTION, .run = ask_for_stage},
     {"vote", 400, ABSTRACTS, FULL_TEXT, .run = vote},
     {"correct_vote", 20, ABSTRACTS, FULL_TEXT, .run = correct_vote},
+    {"undo_first_vote", 120, ABSTRACTS, FULL_TEXT, .run = undo_first_vote},
     {"extract", 200, EXTRACTION, EXTRACTION, .run = extract},
-    {"withdraw_vote", 16, ABSTRACTS, FULL_TEXT, .shared = step_withdraw_vote},
+    {"withdraw_vote", 16, ABSTRACTS, FULL_TEXT, .run = withdraw_vote},
     {"adjudicate", 60, ABSTRACTS, FULL_TEXT, .shared = step_adjudicate},
     {"withdraw_session", 12, EXTRACTION, EXTRACTION, .run = withdraw_session},
     {"reconcile", 80, EXTRACTION, EXTRACTION, .shared = step_reconcile},

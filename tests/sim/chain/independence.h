@@ -47,6 +47,9 @@ struct independence {
 /** Log a vote or a version that was just accepted, with the mark that it must have. */
 void independence_note_work(struct independence *model, struct target at, bool is_handed_in);
 
+/** Log the withdrawal of a vote that was just accepted. */
+void independence_note_withdrawal(struct independence *model, struct target at);
+
 /** Log who has access to what now. Call it after every step. */
 void independence_note_access(struct independence *model, const struct expected *expected);
 

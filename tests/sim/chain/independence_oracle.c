@@ -77,24 +77,19 @@ void independence_note_work(struct independence *model, struct target at, bool i
     history->votes[history->vote_count++].mark = mark;
 }
 
-/* A vote that was withdrawn before anybody else had voted is no rating, and its author starts afresh. */
-static void note_cancelled_votes(struct independence *model, const struct expected *expected, struct target at) {
+/* A vote that is withdrawn before anybody else has voted is no rating. The activation brings that, with strictness. */
+void independence_note_withdrawal(struct independence *model, struct target at) {
     struct history *history = &model->histories[at.stage][at.study];
-    for (at.who = 0; at.stage != EXTRACTION && at.who < MEMBERS; at.who++) {
-        struct involvement *own = &history->members[at.who];
-        if (!own->has_handed_in || has_colleague(history, at.who) || has_own_review(model->chain, expected, at))
-            continue;
-        own->has_handed_in = false;
-        own->reported = NO_MARK;
-        history->vote_count = 0;
-    }
+    if (!model->is_strict || has_colleague(history, at.who)) return;
+    history->members[at.who].has_handed_in = false;
+    history->members[at.who].reported = NO_MARK;
+    history->vote_count = 0;
 }
 
 void independence_note_access(struct independence *model, const struct expected *expected) {
     for (unsigned stage = 0; stage < STAGES; stage++)
         for (unsigned study = 0; study < model->chain->study_count; study++) {
             struct history *history = &model->histories[stage][study];
-            note_cancelled_votes(model, expected, (struct target){.stage = stage, .study = study});
             history->is_settled = is_settled(expected, stage, study);
             history->was_settled |= history->is_settled;
             history->had_gold |= stage == EXTRACTION && has(expected->gold, study);

@@ -55,6 +55,9 @@ void independence_check_study(struct independence *model, const struct expected 
     }
     for (unsigned who = 0; who < MEMBERS && (expected->gold >> study & 1) != 0; who++)
         model->histories[EXTRACTION][study].members[who].has_read |= chain_try(chain, &evd_command_get_gold, who, NULL);
+    /* Whoever has completed the form can read the history of retracted gold too. */
+    for (unsigned who = 0; who < MEMBERS && model->histories[EXTRACTION][study].had_gold; who++)
+        model->histories[EXTRACTION][study].members[who].has_read |= (expected->completed[who] >> study & 1) != 0;
 }
 
 /* The paragraph that begins with `start`. */

@@ -291,6 +291,20 @@ START_TEST(every_mark_and_the_methods_follow_what_members_could_read) {
 }
 END_TEST
 
+START_TEST(late_answers_are_independent_only_if_nobody_could_read_them) {
+    unsigned marks[MARKS] = {0};
+    const struct seeds seeds = chosen_seeds();
+    for (unsigned seed = seeds.first; seed <= seeds.last; seed++) {
+        struct chain chain;
+        open_house(&chain, seed);
+        independence_run_additions(&chain, marks);
+        delete_and_close(&chain);
+    }
+    for (unsigned mark = INDEPENDENT; seeds.first < seeds.last && mark <= UNKNOWN; mark++)
+        ck_assert_uint_gt(marks[mark], 0);
+}
+END_TEST
+
 START_TEST(final_answers_stand_and_the_to_do_lists_end_all_work) {
     uint64_t succeeded = 0;
     const struct seeds seeds = chosen_seeds();
@@ -310,4 +324,5 @@ EVD_TEST_MAIN("chain", a_link_outlives_a_publication_a_completed_stage_and_a_res
               a_finished_review_has_no_findings_until_prisma_and_the_results_differ,
               every_reader_agrees_about_every_study_and_every_stage_can_be_completed,
               every_mark_and_the_methods_follow_what_members_could_read,
+              late_answers_are_independent_only_if_nobody_could_read_them,
               final_answers_stand_and_the_to_do_lists_end_all_work)
