@@ -61229,7 +61229,7 @@ components:
             that is rated differently. After 200, one more counts the rest.
         notes:
           type: array
-          maxItems: 4
+          maxItems: 5
           items:
             type: string
             maxLength: 2000

@@ -21,6 +21,7 @@
 #include "synthesis/reports/analyses/grade.h"
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 #include "synthesis/reports/versions/parts.h"
+#include "synthesis/reports/versions/recount.h"
 #include "synthesis/reports/versions/versions.h"
 
 #include <assert.h>
@@ -232,6 +233,10 @@ static struct evd_outcome compare(struct comparison *comparison, struct evd_revi
                                              .drops_former_gold = comparison->before.drops_former_gold};
     struct evd_review_changes *changes = EVD_NEW(arena, struct evd_review_changes);
     *changes = evd_review_changes_of(&inputs, arena, &call->parts.arenas[EVD_ARENA_OF_SCRATCH], &comparison->formats);
+    const evd_stamp searched =
+        comparison->after.version != NULL ? comparison->after.stamp : comparison->flow_time.searches;
+    const struct evd_text recount = evd_recount_note_read(call, comparison->before.version, searched, arena);
+    if (recount.size_bytes > 0) EVD_LIST_PUT(arena, changes->notes, NULL, &recount);
     if (comparison->has_reasons)
         evd_correction_reasons_read(call, comparison->before.stamp, comparison->after.stamp, changes, arena);
     outcome = read_amendments(comparison, changes);
