@@ -440,6 +440,7 @@ static void analyse(void) {
     view(&evd_command_export_effects_xlsx, ids, house.admin);
     view(&evd_command_export_bias_table_xlsx, ids, house.admin);
     view(&evd_command_get_overview, ids, house.admin);
+    house_ask_to_see_all(&house, ids.project, house.admin);
     view(&evd_command_get_change_feed, ids, house.admin);
     view(&evd_command_export_checks, ids, house.admin);
     view(&evd_command_export_retractions, ids, house.admin);

@@ -95,6 +95,7 @@ async function createProject(daemon: Daemon): Promise<Review> {
   const reviewers: Review['reviewers'] = [new Client(daemon), new Client(daemon)];
   const { id: project } = await admin.post('/v1/projects', { name: 'A generated review' });
   const path = `/v1/projects/${project}`;
+  await admin.post(`${path}/disclosures`, { wholeProject: true });
   for (const { id } of reviewers) await admin.post(`${path}/members`, { investigatorId: id, roles: ['reviewer'] });
   const abstracts = await addScreening(admin, path, 'Abstracts');
   const fullTexts = await addScreening(admin, path, 'Full texts', abstracts.profile);

@@ -5,7 +5,6 @@ export const POST_LABELS = {
   '/analyses': 'Create an analysis',
   '/analyses/{analysis}': 'Change an analysis',
   '/analyses/{analysis}/delete': 'Delete an analysis',
-  '/blinding': 'Turn on strict blinding',
   '/bulk-updates/{operation}/undo': 'Undo a file’s changes',
   '/change-requests/{change}/approve': 'Accept a change request',
   '/change-requests/{change}/reject': 'Reject a change request',
