@@ -142,7 +142,8 @@ static void import_studies(struct plan *plan, bool is_probe) {
     }
     if (json_array_size(ids) == 0) return;
     evd_buffer_init(&query, plan->arena, 0);
-    evd_buffer_print(&query, "?skipRefused=true%s", is_probe ? "&dryRun=true" : "");
+    /* A search would merge live studies unasked, and recovered ones before their work is loaded. */
+    evd_buffer_print(&query, "?skipRefused=true&findDuplicates=false%s", is_probe ? "&dryRun=true" : "");
     evd_ctl_query(&query, "source", evd_text_from(run->name));
     evd_buffer_add_byte(&query, '\0');
     const json_t *import =

@@ -180,6 +180,23 @@ test('studies, votes and every kind of answer are recovered once', async (contex
   assert.match(apply(1), /answers.csv does not match its digest/);
 });
 
+test('a recovery merges no studies', async (context) => {
+  const { review, apply, exportAndRestore } = await backedUp(context, 1);
+  const paper = {
+    title: 'Early walking after hip surgery',
+    authors: 'Okafor N',
+    year: 2015,
+    volume: '4',
+    pages: '10-19',
+  };
+  await review.addStudies(['Gait Research', 'Gait Res'].map((journal) => ({ ...paper, journal })));
+  await exportAndRestore();
+
+  assert.match(apply(), /study 2 1 0 0/);
+  await idle(review);
+  assert.equal((await read(review, 'studies')).items.length, 3);
+});
+
 test('newer work stays, and whatever is not recovered is listed', async (context) => {
   const { review, ada, screening, apply, complete, exportAndRestore } = await backedUp(context, 6);
   const [redone, saved, removed, merged, primary, odd] = review.studies as [
