@@ -6,6 +6,7 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/runtime/blinding.h"
 #include "evidenced/runtime/copy.h"
+#include "evidenced/runtime/job.h"
 #include "evidenced/runtime/level.h"
 
 #include <assert.h>
@@ -144,6 +145,7 @@ static void finish(struct evd_call *call, const struct loading *state) {
     EVD_INSERT_RECORD(call, known_project, &known);
     EVD_DELETE_RECORD(call, project_deletion, state->deletion);
     evd_loaded_people_write(&state->people, call, &state->block, project);
+    evd_call_wake_jobs_everywhere(call); /* an old dump's counts are wrong until its backfills have run */
 }
 
 static struct evd_project_load load_block(struct evd_call *call, const struct loading *state) {
