@@ -149,12 +149,30 @@ static struct evd_deleted_definition remains_of(const struct evd_head *head) {
         .base = base, .name = head->profile->name, .profile_seq = head->profile->published_seq};
 }
 
+/* The earliest `omitsExcludedSince` of the stages decides the totals of earlier times, so another stage inherits it. */
+static void pass_on_omission(struct evd_call *call, const struct evd_workflow *workflow,
+                             const struct evd_stage *deleted) {
+    const struct evd_stage *heir = NULL;
+    if (deleted->omits_excluded_since == 0) return;
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_stage *other = workflow->stages[i].stage;
+        if (evd_uuid_equal(other->base.id, deleted->base.id)) continue;
+        if (other->omits_excluded_since != 0 && other->omits_excluded_since <= deleted->omits_excluded_since) return;
+        heir = other;
+    }
+    if (heir == NULL) return; /* so no stage has had work */
+    struct evd_stage *stage = EVD_CHANGE(call, stage, heir);
+    stage->omits_excluded_since = deleted->omits_excluded_since;
+    EVD_REPLACE_RECORD(call, stage, stage);
+}
+
 static bool delete_head(struct evd_call *call, struct evd_phase_step *step) {
     const struct target *target = step->reads;
     const struct evd_head *head = target->head;
     struct evd_deleted_definition remains = remains_of(head);
     EVD_INSERT_RECORD(call, deleted_definition, &remains);
     if (bound_form(target) != NULL) evd_form_unbind(call, bound_form(target), head->record->id);
+    if (head->stage != NULL) pass_on_omission(call, target->workflow, head->stage);
     if (head->stage != NULL) EVD_DELETE_RECORD(call, stage, head->stage);
     if (head->profile != NULL) EVD_DELETE_RECORD(call, profile, head->profile);
     if (head->form != NULL) EVD_DELETE_RECORD(call, form, head->form);

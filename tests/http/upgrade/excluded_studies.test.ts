@@ -36,3 +36,28 @@ testUpgrade(
     await verified(review);
   },
 );
+
+testUpgrade(
+  'totals of earlier times stay when the stage that recorded the change is deleted',
+  { from: ['0.9.0'], timeout: 60_000 },
+  async ({ daemon }) => {
+    const { review, ada, first, screening, totals } = await openForm(daemon);
+    await body(screening.decide(ada, first, 'exclude'));
+    const spare = (await posted(review.admin, `${review.path}/stages`, { name: 'A spare' })).id; // the first by name
+    const version = async () => (await read(review, `/stages/${spare}`)).version;
+    await upgrade(daemon);
+    const unmarked = await version();
+    await activate(daemon);
+    while ((await version()) === unmarked) await setTimeout(20);
+    const { stamp } = await posted(review.admin, `${review.path}/name`, { name: 'Renamed' });
+    assert.deepEqual(await totals(`asOf=${stamp}`), SECOND_ONLY);
+
+    const deletion = await review.admin.ask('DELETE', `${review.path}/stages/${spare}`, {
+      headers: { Prefer: 'wait=30' },
+    });
+
+    assert.equal(deletion.json.status, 'succeeded');
+    assert.deepEqual(await totals(`asOf=${stamp}`), SECOND_ONLY);
+    await verified(review);
+  },
+);
