@@ -61,3 +61,23 @@ testUpgrade(
     await verified(review);
   },
 );
+
+testUpgrade(
+  'the manuscript of an update as of an earlier time has the totals of that time in its changes too',
+  { from: ['0.9.0'], timeout: 60_000 },
+  async ({ daemon }) => {
+    const { review, ada, first, screening } = await openForm(daemon);
+    await body(screening.decide(ada, first, 'exclude'));
+    const { id } = await posted(review.admin, `${review.path}/versions`, { name: 'Published' });
+    const { stamp } = await posted(review.admin, `${review.path}/update`, { versionId: id });
+    const manuscript = async (query: string) =>
+      (await review.admin.get(`${review.path}/exports/manuscript.md${query}`)).text;
+    await upgrade(daemon);
+
+    const [earlier, present] = [await manuscript(`?asOf=${stamp}`), await manuscript('')];
+
+    assert.match(earlier, /−6\.00/);
+    assert.doesNotMatch(earlier, /The same data, with the current software/);
+    assert.match(present, /The same data, with the current software/);
+  },
+);

@@ -3,6 +3,7 @@
  *
  * The data of a version are read again from its cut, which is sealed. Only its results are taken from what it stored.
  * If it stored some, its data are read by the current rules, so that a change of those rules is the software's step.
+ * A manuscript as of a time before that change has no such step, because its results have the earlier rules.
  */
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/studies/study.h"
@@ -39,6 +40,7 @@ struct side {
 struct comparison {
     struct evd_call *call;
     bool has_reasons;        /* of corrections: internal messages, which no manuscript may have */
+    bool keeps_excluded;     /* both times have the rules of the later one, which still pooled excluded studies */
     struct evd_arena *arena; /* outlasts the reports */
     struct side before, after;
     const struct evd_glossary *glossary;       /* of the later time, which labels both */
@@ -94,12 +96,13 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
     struct evd_outcome outcome =
         stored != NULL ? read_stored_summary(call, side, stored) : read_included(comparison, side, &included);
     if (outcome.code != EVD_OK) return outcome;
+    const bool uses_current_rules = !comparison->keeps_excluded && (stored != NULL || side == &comparison->after);
     /* Conclusions are derived from the summary of findings, whose rows may show outside results. */
     const struct evd_analysed_request request = {.stamp = side->stamp,
                                                  .also = other->state.plan,
                                                  .glossary = comparison->glossary,
                                                  .arena = comparison->arena,
-                                                 .uses_current_rules = stored != NULL || side == &comparison->after,
+                                                 .uses_current_rules = uses_current_rules,
                                                  .keeps_sources = true,
                                                  .keeps_appraisals = true,
                                                  .has_syntheses =
@@ -252,8 +255,11 @@ struct evd_outcome evd_update_changes_read(struct evd_call *call, const struct e
     EVD_WANT(call, FLOW_REPORT, evd_previous_version_id(call, request->flow_time.searches), &comparison.before.version);
     evd_reader_fetch(call);
     /* The flow reports a version that is unknown or damaged. */
-    if (comparison.before.version != NULL && comparison.before.version->flow != NULL)
+    if (comparison.before.version != NULL && comparison.before.version->flow != NULL) {
+        comparison.keeps_excluded =
+            !request->uses_current_rules && evd_workflow_at(call, request->stamp)->keeps_excluded;
         outcome = compare(&comparison, &changes);
+    }
     if (outcome.code == EVD_OK) *ret_changes = changes;
     return outcome;
 }
