@@ -327,7 +327,7 @@ START_TEST(flows_of_times_before_and_after_a_stopped_undo_stay) {
     imports_open(&imports, &house);
     char *csv = imports_csv(0, ROWS);
     struct reply first = imports_do(&imports, 100, csv, (struct evd_options){0}),
-                 matches = imports_do(&imports, 101, csv, (struct evd_options){0});
+                 matches = imports_do(&imports, 101, csv, (struct evd_options){.source = EVD_TEXT("Embase")});
     const evd_uuid last = evd_made_id("study", house.project, imports_id(&first, "id"), ROWS + 1); /* by its line */
     const int64_t before_ms = note_time();
 

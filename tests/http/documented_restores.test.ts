@@ -72,7 +72,7 @@ for (const { name, page, command, prepare, isHeld } of restores)
       const data = dataOf(daemon);
       const control = (...words: string[]) => ctl([...words, '--control', daemon.control]);
       const join = async (signInName: string): Promise<string> =>
-        (await body(signUp(new Browser(daemon), await invite(), { name: 'A', signInName, password: PASSWORD })))
+        (await body(signUp(new Browser(daemon), await invite(), { name: signInName, signInName, password: PASSWORD })))
           .investigatorId;
       async function statusOf(signInName: string, path: string): Promise<number> {
         const browser = new Browser(daemon);

@@ -173,7 +173,7 @@ test('what could be a formula is made safe by default, numbers stay numbers', as
   assert.equal(safe!['t4'], '-1.5');
 });
 
-test('a small export has an ETag and is 304 by it; a large one comes in pieces and has none', async () => {
+test('a small export has an ETag and is 304 by it; a large one has its length, but no ETag', async () => {
   const { own, at } = await completed([change('remarks', 'x')]);
   const first = await own.admin.get(`${at}/answers.csv`), etag = first.headers.get('etag')!;
   assert.equal((await own.admin.get(`${at}/answers.csv`, { 'If-None-Match': etag })).status, 304);
@@ -186,7 +186,7 @@ test('a small export has an ETag and is 304 by it; a large one comes in pieces a
   for (const study of long.studies)
     await ada.post(`${long.session(study, form)}/complete`, { stage, formVersion: 1, baseVersion: null, draft: null, answers: [change('remarks', 'ü'.repeat(10000))] });
   const whole = `${long.path}/forms/${form}/exports/answers.ndjson`, large = await long.admin.get(whole);
-  assert.deepEqual([large.status, large.headers.get('content-length'), large.headers.get('etag')], [200, null, null]);
+  assert.deepEqual([large.status, large.headers.get('content-length'), large.headers.get('etag')], [200, `${Buffer.byteLength(large.text)}`, null]);
   assert.deepEqual([linesOf(large.text).length, (await long.admin.get(whole)).text === large.text], [60, true]);
   const top = await long.admin.ask('HEAD', whole);
   assert.deepEqual([top.status, top.text, top.headers.get('content-type')], [200, '', 'application/x-ndjson']);

@@ -239,7 +239,9 @@ test('linked reports are listed under their study, and an update lists and descr
   const unlinked = await now(review),
     reports = async (query = '') =>
       cells(await file(review, 'included-studies.csv', query), 'Study', 'Report', 'Title');
-  await body(admin.post(`${path}/studies/${await id('Abe')}/link`, { mainReportId: await id('Zorn') }));
+  await body(
+    admin.post(`${path}/studies/${await id('Abe')}/link`, { mainReportId: await id('Zorn'), keepFinalAnswers: false }),
+  );
   await expectFlow(review, { total_studies: 2, total_reports: 3 });
   assert.deepEqual(await reports(), ['Moss 2020|Main|Moss', 'Zorn 2020|Main|Zorn', 'Zorn 2020|Additional|Abe']);
   assert.deepEqual(await reports(unlinked), ['Abe 2020|Main|Abe', 'Moss 2020|Main|Moss', 'Zorn 2020|Main|Zorn']);

@@ -285,12 +285,13 @@ test('a scoping review has fewer sections, and shows what is unfinished', async 
     /We identified 3 records\. Of 2 records screened, none was excluded\. Of 2 reports assessed for eligibility, 1 was excluded .* included 1 study \(Figure 1\)\. \[Records still await/,
   );
   assert.match(textOf(manuscript, 'characteristics'), /\nStudy \| Country\nLee 2020 \[1\] \| Ghana\n/);
-  assert.match(textOf(manuscript, 'excluded'), /\nMoss 2019 \[2\] \| Population$/);
+  assert.doesNotMatch(textOf(manuscript, 'characteristics'), /Moss/);
+  assert.match(textOf(manuscript, 'excluded'), /\nMoss 2019 \[3\] \| Population$/);
   assert.deepEqual(
     [manuscript.references[0]!.text, manuscript.references[0]!.doi],
     ['Lee A, Öz B. Ghana. BMJ. 2020;3:1-9.', '10.1/a'],
   );
-  assert.equal(manuscript.references[1]!.text, 'Moss C. Out. 2019.');
+  assert.equal(manuscript.references[2]!.text, 'Moss C. Out. 2019.');
   assert.deepEqual(itemsWith(manuscript, 'authors'), [1, 2, 3, 23]);
   assert.deepEqual(itemsWith(manuscript, 'filled'), [5, 10]);
   assert.deepEqual(itemsWith(manuscript, 'missing'), [4, 7, 13, 24, 25, 26, 27]);

@@ -361,7 +361,8 @@ test('evidencectl records sources, steps and retrieval, and writes each format',
   const study = (await idsByNumber(review))(1);
   ctl(`prisma source ${id} --source-type register --source ICTRP`);
   ctl(`prisma record automation 7 --supersedes ${ctl('prisma record automation 70')}`);
-  for (const status of ['sought', 'retrieved']) ctl(`retrieval ${status} --study ${study}`);
+  ctl(`retrieval sought --study ${study}`);
+  ctl(`retrieval retrieved --study ${study} --base sought`);
   assert.equal((await body(review.admin.get(`${review.path}/studies/${study}`))).retrieval, 'retrieved');
   assert.match(ctl('prisma steps'), /automation +70/);
   const report = ctl('prisma freeze Final');

@@ -79,7 +79,7 @@ test('a password that was replaced after the backup does not work again', embedd
     new Browser(daemon).ask('POST', '/v1/sign-in/password', { signInName, password });
   const join = async (signInName: string) => {
     const browser = new Browser(daemon);
-    const { investigatorId } = await body(signUp(browser, await invite(), { name: 'A', signInName, password }));
+    const { investigatorId } = await body(signUp(browser, await invite(), { name: signInName, signInName, password }));
     await body(browser.fetchToken());
     return { browser, signInName, id: investigatorId as string };
   };
