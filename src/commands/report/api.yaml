@@ -66,7 +66,7 @@ operations:
 
 members:
   cancels: "Of a withdrawal: nobody else had voted, so the vote is no rating, and its author can still vote independently."
-  staysRated: "Of a withdrawal: a colleague had voted or written on the study, so the agreement can still count the withdrawn vote."
+  staysRated: "Of a withdrawal: the agreement can still count the withdrawn vote, because a colleague had voted or written on the study, or an upgrade is not yet activated."
   retrieval: The full text's retrieval status, if one was recorded.
   sourceType: The kind of source.
   supersedes: The step that this one corrects.

@@ -189,10 +189,10 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
         state->decision.exposure = evd_name_of(evd_exposure_worse(
             evd_vote_class(call->membership, update->study, state->decision.profile), state->by_messages));
         state->decision.unblinded = state->decision.exposure.value == EVD_EXPOSURE_INFORMED;
-        const bool cancels = evd_decision_cancels_vote(&state->decision, entry_of(state));
         /* Release 0.9.0 would go on rating the vote. */
-        state->decision.cancels = cancels && evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS;
-        receipt.stays_rated = state->decision.withdrawn && !cancels;
+        state->decision.cancels = evd_decision_cancels_vote(&state->decision, entry_of(state)) &&
+                                  evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS;
+        receipt.stays_rated = state->decision.withdrawn && !state->decision.cancels;
         evd_step_note_work(update->study, state->decision.profile, evd_call_work_start(call, call->caller),
                            evd_call_arena(call));
         state->decision.drawn_at =

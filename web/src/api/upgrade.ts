@@ -4,6 +4,8 @@
 export const RELEASE_LEVEL = 10;
 /** From this level, one command can change the team size of several stages. */
 export const TEAM_SIZE_LEVEL = 10;
+/** From this level, a vote that is undone before anybody else has voted is no rating. */
+export const CANCELLED_VOTES_LEVEL = 10;
 /** From this level, a successor owes only the additions. */
 export const SUCCESSORS_LEVEL = 9;
 /** From this level on, a stage can offer second votes first. */
