@@ -26,6 +26,7 @@ struct late_search {
     /* Only if earlier work can answer a late item: what the request answers, and what that Complete did. */
     struct evd_texts requested;
     struct evd_answered_questions completed;
+    bool gains_outcomes; /* or subgroups */
     size_t inspected;
 };
 
@@ -37,15 +38,14 @@ static const struct evd_form_version *read_form_version(struct evd_call *call, e
 }
 
 /* `pinned_by` is a session version or a gold snapshot. */
-static struct evd_answered_questions read_answered_questions(struct evd_call *call, evd_uuid pinned_by) {
+static struct evd_answered_questions read_answered_questions(struct evd_call *call, const struct late_search *search,
+                                                             evd_uuid pinned_by) {
     struct evd_answers answers = {0};
     EVD_WANT(call, PIN_MAP, pinned_by, &answers.map);
     evd_reader_fetch(call);
     evd_answers_read(call, &answers);
-    struct evd_texts ids = {.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_text, answers.pins.count)};
-    for (size_t i = 0; !answers.corrupt && i < answers.pins.count; i++)
-        if (answers.revisions[i] != NULL) ids.items[ids.count++] = answers.revisions[i]->question;
-    return (struct evd_answered_questions){ids};
+    return evd_answered_questions_of(search->earlier, answers.revisions, answers.corrupt ? 0 : answers.pins.count,
+                                     evd_call_arena(call));
 }
 
 /* Does that version of the form ask for a late item? A blank there tells something too. */
@@ -59,7 +59,9 @@ static bool asks_for_late_item(struct evd_call *call, struct late_search *search
 static bool anticipates_request(struct evd_call *call, struct late_search *search, evd_uuid pinned_by) {
     if (search->requested.count == 0) return false;
     if (++search->inspected > MOST_INSPECTED) return true;
-    return evd_answers_go_further(read_answered_questions(call, pinned_by), search->completed, search->requested);
+    const struct evd_answered_questions theirs = read_answered_questions(call, search, pinned_by);
+    return evd_answers_go_further(theirs, search->completed, search->requested) ||
+           (search->gains_outcomes && evd_answers_name_others(theirs, search->completed));
 }
 
 /* `form_version_seq` is that of a version, and INT64_MAX for a message, which may be about any. */
@@ -175,7 +177,8 @@ enum evd_exposure_class evd_late_answers_class_read(struct evd_call *call, const
     if (!evd_form_gains_items(search.earlier, later, arena)) return EVD_EXPOSURE_INDEPENDENT;
     search.history = evd_form_history_read(call, read->form);
     if (evd_form_gains_answerable_items(search.earlier, later, arena)) {
-        search.completed = read_answered_questions(call, completed->base.id);
+        search.completed = read_answered_questions(call, &search, completed->base.id);
+        search.gains_outcomes = evd_late_outcomes_between(search.earlier, later, arena).count > 0;
         for (size_t i = 0; i < request->answers.count; i++)
             if (!evd_texts_contain(search.requested, request->answers.items[i].question))
                 EVD_LIST_PUT(arena, search.requested, NULL, &request->answers.items[i].question);

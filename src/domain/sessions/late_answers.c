@@ -1,6 +1,7 @@
 #include "evidenced/domain/sessions/late_answers.h"
 
 #include "evidenced/domain/forms/late_items.h"
+#include "evidenced/domain/forms/measure.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/records/list.h"
@@ -32,6 +33,46 @@ bool evd_form_gains_shared_question(const struct evd_form_version *earlier, cons
     return false;
 }
 
+/* The question of a text in an instance; else NULL. */
+static const struct evd_question *question_of(const struct evd_form_version *form,
+                                              const struct evd_annotation_revision *revision) {
+    if (revision == NULL || revision->path.count == 0 || revision->value.kind != EVD_ANSWER_TEXT) return NULL;
+    return evd_form_version_question(form, revision->question);
+}
+
+static struct evd_text instance_of(const struct evd_annotation_revision *revision) {
+    return revision->path.items[revision->path.count - 1].element;
+}
+
+static struct evd_texts listed_instances(const struct evd_form_version *form,
+                                         const struct evd_annotation_revision *const *revisions, size_t count,
+                                         struct evd_arena *arena) {
+    struct evd_texts instances = {0};
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_question *question = question_of(form, revisions[i]);
+        if (question == NULL || evd_question_measure(question) != EVD_MEASURE_LISTED_OUTCOME) continue;
+        const struct evd_question_option *option = evd_question_find_option(question, revisions[i]->value.text);
+        if (option != NULL && option->outcome != NULL) *EVD_LIST_APPEND(arena, instances) = instance_of(revisions[i]);
+    }
+    return instances;
+}
+
+struct evd_answered_questions evd_answered_questions_of(const struct evd_form_version *form,
+                                                        const struct evd_annotation_revision *const *revisions,
+                                                        size_t count, struct evd_arena *arena) {
+    const struct evd_texts listed = listed_instances(form, revisions, count, arena);
+    struct evd_answered_questions answered = {.ids.items = EVD_NEW_ARRAY(arena, struct evd_text, count)};
+    for (size_t i = 0; i < count; i++) {
+        if (revisions[i] != NULL) answered.ids.items[answered.ids.count++] = revisions[i]->question;
+        const struct evd_question *question = question_of(form, revisions[i]);
+        const enum evd_measure measure = question == NULL ? EVD_NONE_OF_measure : evd_question_measure(question);
+        if (measure == EVD_MEASURE_SUBGROUP ||
+            (measure == EVD_MEASURE_OUTCOME && !evd_texts_contain(listed, instance_of(revisions[i]))))
+            *EVD_LIST_APPEND(arena, answered.typed_names) = evd_text_trim(revisions[i]->value.text);
+    }
+    return answered;
+}
+
 static size_t count_answers(struct evd_answered_questions answers, struct evd_text question) {
     size_t count = 0;
     for (size_t i = 0; i < answers.ids.count; i++)
@@ -43,6 +84,18 @@ bool evd_answers_go_further(struct evd_answered_questions theirs, struct evd_ans
                             struct evd_texts questions) {
     for (size_t i = 0; i < questions.count; i++)
         if (count_answers(theirs, questions.items[i]) > count_answers(own, questions.items[i])) return true;
+    return false;
+}
+
+static bool has_typed_name(struct evd_answered_questions answers, struct evd_text name) {
+    for (size_t i = 0; i < answers.typed_names.count; i++)
+        if (evd_text_equal_ignoring_case(answers.typed_names.items[i], name)) return true;
+    return false;
+}
+
+bool evd_answers_name_others(struct evd_answered_questions theirs, struct evd_answered_questions own) {
+    for (size_t i = 0; i < theirs.typed_names.count; i++)
+        if (!has_typed_name(own, theirs.typed_names.items[i])) return true;
     return false;
 }
 

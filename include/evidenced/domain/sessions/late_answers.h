@@ -31,14 +31,23 @@ bool evd_form_gains_answerable_items(const struct evd_form_version *earlier, con
 bool evd_form_gains_shared_question(const struct evd_form_version *earlier, const struct evd_definition *later,
                                     struct evd_published_forms others);
 
-/* The questions of a set of answers, once for each answer. */
+/* What a set of answers covers. */
 struct evd_answered_questions {
-    struct evd_texts ids;
+    struct evd_texts ids;         /* once for each answer */
+    struct evd_texts typed_names; /* of its subgroups, and of its outcomes that pick none of the list */
 };
+
+/** `form` says what the questions measure. A revision may be NULL. The result borrows from the revisions. */
+struct evd_answered_questions evd_answered_questions_of(const struct evd_form_version *form,
+                                                        const struct evd_annotation_revision *const *revisions,
+                                                        size_t count, struct evd_arena *arena);
 
 /** Has `theirs` more answers than `own` to one of the `questions`? */
 bool evd_answers_go_further(struct evd_answered_questions theirs, struct evd_answered_questions own,
                             struct evd_texts questions);
+
+/** Has `theirs` a typed name that `own` lacks? However it is spelled, it may be the one that the form now lists. */
+bool evd_answers_name_others(struct evd_answered_questions theirs, struct evd_answered_questions own);
 
 struct evd_stamps {
     evd_stamp *items;

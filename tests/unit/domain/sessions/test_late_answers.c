@@ -63,7 +63,7 @@ END_TEST
 
 START_TEST(answers_go_further_with_more_of_them_to_a_requested_question) {
     struct evd_text ids[] = {EVD_TEXT_INIT("design"), EVD_TEXT_INIT("events"), EVD_TEXT_INIT("events")};
-    const struct evd_answered_questions one_outcome = {{ids, 2}}, two_outcomes = {{ids, 3}};
+    const struct evd_answered_questions one_outcome = {.ids = {ids, 2}}, two_outcomes = {.ids = {ids, 3}};
     const struct evd_texts design = {ids, 1}, events = {ids + 1, 1};
     ck_assert(evd_answers_go_further(two_outcomes, one_outcome, events));
     ck_assert(!evd_answers_go_further(two_outcomes, one_outcome, design));
