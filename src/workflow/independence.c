@@ -3,6 +3,7 @@
 #include "evidenced/domain/forms/late_items.h"
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/sessions/additions.h"
+#include "evidenced/domain/sessions/late_answers.h"
 #include "evidenced/domain/stages/visible_totals.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/effects/statistics.h"
@@ -26,17 +27,19 @@ static const struct evd_form_version *read_version(struct evd_call *call, evd_uu
 
 /*
  * Could work on this version of the form answer what a reviewer owes? A version that asks for additions also asks for
- * those of earlier versions that did not.
+ * those of earlier versions that did not. And it may bring back what a version before hers had.
  */
 static bool answers_owed_items(struct evd_call *call, evd_uuid form, struct evd_lacked_additions lacked,
                                int64_t sought_seq, int64_t form_version_seq) {
     if (evd_additions_are_answered_on(lacked, form_version_seq)) return true;
-    if (!evd_additions_are_owed(lacked) || sought_seq == 0 || form_version_seq <= sought_seq) return false;
+    if (!evd_additions_are_owed(lacked) || sought_seq == 0 || form_version_seq == 0 || form_version_seq == sought_seq)
+        return false;
     const struct evd_form_version *own = read_version(call, form, sought_seq),
                                   *other = read_version(call, form, form_version_seq),
                                   *asking = read_version(call, form, lacked.seq);
-    return own == NULL || other == NULL || asking == NULL ||
-           evd_late_items_between(own, other, asking, evd_call_arena(call)).count > 0;
+    if (own == NULL || other == NULL || asking == NULL) return true;
+    return form_version_seq < sought_seq ? evd_form_regains_items(other, own, asking, evd_call_arena(call))
+                                         : evd_late_items_between(own, other, asking, evd_call_arena(call)).count > 0;
 }
 
 bool evd_answers_are_visible_on(struct evd_call *call, const struct evd_study *study, evd_uuid form,

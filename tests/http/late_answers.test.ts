@@ -137,6 +137,30 @@ test('a later version that asks does not hide what an earlier one added', async 
   assert.deepEqual(await reported(), ['unknown']);
 });
 
+test('his answer to a question that was removed before her turn is a source when it comes back', async () => {
+  for (const isBack of [true, false]) {
+    const review = await Review.create(daemon);
+    const [ada, ben] = [await review.member(...PARTNER), await review.member('reviewer')];
+    await review.addForm({ target: 2 }, SECOND);
+    await review.addStudies([{ title: 'A trial' }]);
+    const complete = (person: Caller, answers: Answers, more = {}) =>
+      body(person.post(`${review.session()}/complete`, review.body(answers, more)));
+    const ofBen = await complete(ben, { design: 'Parallel', ...FUNDER });
+    await republish(review, FIRST, { policy: KEEP });
+    const ofAda = await complete(ada, { design: 'Parallel' }, { formVersion: 2 });
+    await republish(review, isBack ? SECOND : [...FIRST, text('setting')], { policy: ASK });
+    const { status } = await ada.get(`${review.path}/sessions/${ofBen.sessionId}`);
+
+    const added = isBack ? FUNDER : { setting: 'Clinic' };
+    await complete(ada, added, { formVersion: 3, baseVersion: ofAda.versionId });
+    await complete(ben, isBack ? {} : added, { formVersion: 3, baseVersion: ofBen.versionId });
+    await reconcile(review.admin, taskPath(review), choose({}));
+    const { text: methods } = await review.admin.get(`${review.path}/exports/methods.txt`);
+    const isIndependent = methods.includes('The reviewers worked independently');
+    assert.deepEqual({ status, isIndependent }, { status: isBack ? 409 : 200, isIndependent: !isBack });
+  }
+});
+
 test('a spell as a mere reconciler shows his additions', async () => {
   const { ada, ben, answer, publish, setRoles, reported } = await finished();
   await publish(ASK);

@@ -22,6 +22,7 @@ struct late_search {
     struct evd_form_history history;
     struct evd_session_versions own;
     const struct evd_form_version *earlier; /* the version that her last Complete covered */
+    const struct evd_form_version *later;   /* that of the request */
     int64_t earlier_seq, later_seq;
     /* Only if earlier work can answer a late item: what the request answers, and what that Complete did. */
     struct evd_texts requested;
@@ -50,10 +51,13 @@ static struct evd_answered_questions read_answered_questions(struct evd_call *ca
 
 /* Does that version of the form ask for a late item? A blank there tells something too. */
 static bool asks_for_late_item(struct evd_call *call, struct late_search *search, int64_t seq) {
-    if (seq <= search->earlier_seq) return false;
+    struct evd_arena *arena = evd_call_arena(call);
+    if (seq == search->earlier_seq) return false;
     const struct evd_form_version *version =
         read_form_version(call, search->form, seq < search->later_seq ? seq : search->later_seq);
-    return version == NULL || evd_form_gains_items(search->earlier, version, evd_call_arena(call));
+    if (version == NULL) return true;
+    return seq < search->earlier_seq ? evd_form_regains_items(version, search->earlier, search->later, arena)
+                                     : evd_form_gains_items(search->earlier, version, arena);
 }
 
 static bool anticipates_request(struct evd_call *call, struct late_search *search, evd_uuid pinned_by) {
@@ -173,12 +177,12 @@ enum evd_exposure_class evd_late_answers_class_read(struct evd_call *call, const
     search.earlier_seq = evd_sought_seq(completed);
     search.earlier = read_form_version(call, search.form, search.earlier_seq);
     if (search.earlier == NULL) return EVD_EXPOSURE_UNKNOWN;
-    const struct evd_form_version *later = evd_definition_version(read->definition);
-    if (!evd_form_gains_items(search.earlier, later, arena)) return EVD_EXPOSURE_INDEPENDENT;
+    search.later = evd_definition_version(read->definition);
+    if (!evd_form_gains_items(search.earlier, search.later, arena)) return EVD_EXPOSURE_INDEPENDENT;
     search.history = evd_form_history_read(call, read->form);
-    if (evd_form_gains_answerable_items(search.earlier, later, arena)) {
+    if (evd_form_gains_answerable_items(search.earlier, search.later, arena)) {
         search.completed = read_answered_questions(call, &search, completed->base.id);
-        search.gains_outcomes = evd_late_outcomes_between(search.earlier, later, arena).count > 0;
+        search.gains_outcomes = evd_late_outcomes_between(search.earlier, search.later, arena).count > 0;
         for (size_t i = 0; i < request->answers.count; i++)
             if (!evd_texts_contain(search.requested, request->answers.items[i].question))
                 EVD_LIST_PUT(arena, search.requested, NULL, &request->answers.items[i].question);

@@ -12,6 +12,11 @@ bool evd_form_gains_items(const struct evd_form_version *earlier, const struct e
            evd_late_items_required(earlier, later, later, arena).count > 0;
 }
 
+bool evd_form_regains_items(const struct evd_form_version *oldest, const struct evd_form_version *earlier,
+                            const struct evd_form_version *later, struct evd_arena *arena) {
+    return evd_late_items_between(earlier, later, oldest, arena).count > 0;
+}
+
 bool evd_form_gains_answerable_items(const struct evd_form_version *earlier, const struct evd_form_version *later,
                                      struct evd_arena *arena) {
     return evd_late_outcomes_between(earlier, later, arena).count > 0 ||

@@ -23,7 +23,12 @@
 bool evd_form_gains_items(const struct evd_form_version *earlier, const struct evd_form_version *later,
                           struct evd_arena *arena);
 
-/** Could work on `earlier` already answer one of those? An optional question can be answered, and an outcome typed. */
+/** Does `later` bring back an item that `oldest` had and `earlier` lacks? */
+bool evd_form_regains_items(const struct evd_form_version *oldest, const struct evd_form_version *earlier,
+                            const struct evd_form_version *later, struct evd_arena *arena);
+
+/** Could work on `earlier` already answer what `later` gains? An optional question can be answered, and an outcome
+ * typed. */
 bool evd_form_gains_answerable_items(const struct evd_form_version *earlier, const struct evd_form_version *later,
                                      struct evd_arena *arena);
 
