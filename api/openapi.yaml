@@ -44443,8 +44443,8 @@ components:
           description: Where the answers are stored when the form's slot was refused.
         staysRated:
           type: boolean
-          description: "Of a withdrawal: a colleague had voted or written on the study, so the agreement can still count the
-            withdrawn vote."
+          description: "Of a withdrawal: the agreement can still count the withdrawn vote, because a colleague had voted or
+            written on the study, or an upgrade is not yet activated."
     DecisionView:
       type: object
       description: A vote, its withdrawal or an adjudication.

@@ -71,6 +71,32 @@ START_TEST(answers_go_further_with_more_of_them_to_a_requested_question) {
 }
 END_TEST
 
+START_TEST(answers_name_others_with_a_typed_name_that_differs_in_more_than_case) {
+    struct evd_text names[] = {EVD_TEXT_INIT("Sleep"), EVD_TEXT_INIT("sleep"), EVD_TEXT_INIT("Pain")};
+    const struct evd_answered_questions own = {.typed_names = {names, 1}}, same = {.typed_names = {names + 1, 1}},
+                                        other = {.typed_names = {names + 2, 1}};
+    ck_assert(evd_answers_name_others(other, own));
+    ck_assert(!evd_answers_name_others(same, own));
+    ck_assert(!evd_answers_name_others((struct evd_answered_questions){0}, own));
+}
+END_TEST
+
+START_TEST(a_form_regains_only_an_item_that_the_oldest_version_had) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    struct evd_question questions[] = {
+        {.id = EVD_TEXT_INIT("funder")}, {.id = EVD_TEXT_INIT("design")}, {.id = EVD_TEXT_INIT("setting")}};
+    const struct evd_form_version with_funder = {.questions = {questions, 2}},
+                                  plain = {.questions = {questions + 1, 1}},
+                                  with_setting = {.questions = {questions + 1, 2}};
+    ck_assert(evd_form_regains_items(&with_funder, &plain, &with_funder, &arena));
+    ck_assert(!evd_form_regains_items(&with_funder, &plain, &with_setting, &arena));
+    evd_arena_done(&arena);
+}
+END_TEST
+
 EVD_TEST_MAIN("late_answers", a_source_that_was_ever_visible_leaves_late_answers_unknown,
               visibility_can_change_with_a_later_policy_target_or_complete,
-              answers_go_further_with_more_of_them_to_a_requested_question)
+              answers_go_further_with_more_of_them_to_a_requested_question,
+              answers_name_others_with_a_typed_name_that_differs_in_more_than_case,
+              a_form_regains_only_an_item_that_the_oldest_version_had)
