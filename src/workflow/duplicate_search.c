@@ -9,10 +9,10 @@ evd_uuid evd_duplicate_search_scope(const struct evd_call *call) {
 }
 
 const struct evd_operation *evd_duplicate_search_begin(struct evd_call *call, const struct evd_operation_plan *plan,
-                                                       const void *request) {
+                                                       const void *request, bool waits) {
     assert(plan->kind == EVD_OPERATION_DUPLICATE_SEARCH);
     struct evd_operation_start start = {.state = request,
-                                        .scope = evd_duplicate_search_scope(call),
+                                        .scope = waits ? evd_uuid_nil() : evd_duplicate_search_scope(call),
                                         .result = EVD_NEW(evd_call_arena(call), struct evd_operation_result)};
     start.result->duplicates = EVD_NEW(evd_call_arena(call), struct evd_duplicate_counts);
     return evd_operation_begin(call, plan, start);

@@ -287,6 +287,21 @@ START_TEST(a_running_project_wide_operation_refuses_the_update) {
 }
 END_TEST
 
+START_TEST(an_update_waits_for_a_duplicate_search) {
+    begin();
+    struct reply search = ask_ok(&house, &evd_command_find_duplicates, (struct evd_ids){.project = house.project},
+                                 house.admin, command_id(next_key++), "{}");
+    for (int i = 0; i < 3; i++)
+        ck_assert(imports_step(&driver));
+    ck_assert_int_eq(operation()->phase.value, EVD_PHASE_LOCKING);
+    ck_assert_uint_eq(count_locks(), 0);
+    evd_driver_poke(driver.driver, house.project, imports_id(&search, "id"));
+    reply_done(&search);
+    expect_commit();
+    end();
+}
+END_TEST
+
 static void careless_read(struct evd_call *call) {
     EVD_WANT(call, STUDY, call->ids.study, &call->state);
 }
@@ -378,4 +393,5 @@ EVD_TEST_MAIN("bulk", verification_reports_a_lock_whose_operation_has_ended,
               an_identifier_taken_after_planning_rolls_back_to_the_state_at_locking,
               a_late_claim_releases_the_locks_and_an_expired_one_is_ignored,
               an_overlapping_update_is_refused_and_names_the_first, a_running_project_wide_operation_refuses_the_update,
-              commands_without_a_lane_honour_the_lock, values_are_purged_after_thirty_days)
+              an_update_waits_for_a_duplicate_search, commands_without_a_lane_honour_the_lock,
+              values_are_purged_after_thirty_days)

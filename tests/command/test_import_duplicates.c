@@ -77,6 +77,57 @@ START_TEST(an_import_waits_for_a_running_search_and_starts_its_own) {
 }
 END_TEST
 
+/* The driver is not told, so the test decides when the search takes its steps. */
+static evd_uuid request_search(void) {
+    struct reply reply = ask_ok(&house, &evd_command_find_duplicates, (struct evd_ids){.project = house.project},
+                                house.admin, command_id(next_id++), "{}");
+    evd_uuid search = imports_id(&reply, "id");
+    reply_done(&reply);
+    return search;
+}
+
+static void expect_status(evd_uuid operation, const char *status) {
+    struct reply reply = imports_look(&imports, operation);
+    ck_assert_str_eq(text_of(&reply, "status"), status);
+    reply_done(&reply);
+}
+
+START_TEST(searches_that_follow_an_import_wait_for_its_search) {
+    begin();
+    evd_uuid import = import_and_search(PAPER("Gait Res"));
+    ck_assert(imports_step_until(&imports, &evd_command_apply_import_batch));
+    evd_uuid first = request_search(), second = request_search();
+    evd_driver_poke(imports.driver, house.project, first);
+    evd_driver_poke(imports.driver, house.project, second);
+    while (imports_step(&imports))
+        imports_expect_sound(&imports);
+    expect_status(search_of(import), "succeeded");
+    expect_status(first, "succeeded");
+    expect_status(second, "succeeded");
+    expect_count(0, false);
+    end(1);
+}
+END_TEST
+
+START_TEST(cancelling_a_waiting_search_leaves_the_running_one) {
+    begin();
+    evd_uuid running = request_search(), waiting = request_search();
+    evd_driver_poke(imports.driver, house.project, waiting);
+    while (imports.last_code != EVD_FENCED)
+        ck_assert(imports_step(&imports));
+    struct evd_ids ids = {.project = house.project, .operation = waiting};
+    struct reply reply = ask_ok(&house, &evd_command_cancel_operation, ids, house.admin, command_id(next_id++), NULL);
+    reply_done(&reply);
+    imports_run(&imports);
+    expect_status(waiting, "refused");
+    expect_count(1 + FURNISHED, true);
+    evd_driver_poke(imports.driver, house.project, running);
+    imports_run(&imports);
+    expect_status(running, "succeeded");
+    end(1);
+}
+END_TEST
+
 START_TEST(cancelling_the_search_keeps_the_import_unsearched) {
     begin();
     evd_uuid import = import_and_search(PAPER("Gait Res"));
@@ -106,4 +157,5 @@ END_TEST
 
 EVD_TEST_MAIN("commands: import with a duplicate search", the_search_follows_wherever_the_driver_is_replaced,
               an_import_waits_for_a_running_search_and_starts_its_own,
+              searches_that_follow_an_import_wait_for_its_search, cancelling_a_waiting_search_leaves_the_running_one,
               cancelling_the_search_keeps_the_import_unsearched, unsearched_imports_are_counted_beyond_one_page)

@@ -30,6 +30,19 @@ test('a certain duplicate in a second search is merged, although the requests as
   await verified(review);
 });
 
+test('a search and a bulk update succeed while the search of an import runs', async () => {
+  const review = await Review.create(daemon);
+  const send = (path: string, text: string, type = 'text/csv') =>
+    body(review.admin.ask('POST', review.path + path, { text, headers: { 'Content-Type': type, Prefer: 'wait=30' } }));
+  const titles = (topic: string) => `title\n${Array.from({ length: 600 }, (_, i) => `${topic}${i}\n`).join('')}`;
+  await send('/imports', titles('Zinc'));
+  assert.equal((await send('/duplicates/find', '{}', 'application/json')).status, 'succeeded');
+  const [study] = (await read(review, 'studies')).items;
+  await send('/imports', titles('Iron'));
+  assert.equal((await send('/bulk-updates', `studyId,customId\n${study.id},007\n`)).status, 'succeeded');
+  await verified(review);
+});
+
 test('only an applied import starts its search, and evidencectl waits for it', async () => {
   const review = await Review.create(daemon);
   const [file, token] = [`${dataOf(daemon)}/embase.csv`, `${dataOf(daemon)}/token`];

@@ -87,15 +87,19 @@ static bool verify_derive(struct evd_call *call, struct evd_phase_step *step) {
     return true;
 }
 
+/* The daemon starts these by itself, after an import and after a new stage. A script's next request must not fail. */
+static bool waits_for(const struct evd_phase_step *step, const struct evd_operation *blocker) {
+    const bool is_load = ((const struct evd_bulk_state *)step->state)->writer.value == EVD_WRITER_LOAD;
+    return blocker->kind.value == EVD_OPERATION_DUPLICATE_SEARCH ||
+           (blocker->kind.value == EVD_OPERATION_REEVALUATION && is_load);
+}
+
 static void lock_read(struct evd_call *call, struct evd_phase_step *step) {
     struct evd_bulk_report *report = evd_bulk_report_of(step);
     if (step->operation->dry_run) return;
     bool is_first = report->deadline == 0;
     const struct evd_operation *blocker = is_first ? evd_bulk_lock_blocker(call) : NULL;
-    /* Creating a stage starts a re-evaluation, and a load usually follows at once, so it waits. */
-    if (blocker != NULL && blocker->kind.value == EVD_OPERATION_REEVALUATION &&
-        ((const struct evd_bulk_state *)step->state)->writer.value == EVD_WRITER_LOAD)
-        return;
+    if (blocker != NULL && waits_for(step, blocker)) return;
     if (is_first) step->operation->stalls_at = report->deadline = call->now_ms + evd_bulk_limits_of(call).ceiling_ms;
     if (blocker != NULL)
         evd_bulk_stop(step, EVD_STOP_OTHER_OPERATION);

@@ -162,7 +162,8 @@ static void finish(struct evd_call *call, struct evd_operation *import) {
     static const struct evd_find_duplicates_request defaults = {0};
     evd_operation_settle(call, import, EVD_OPERATION_SUCCEEDED);
     if (import->finds_duplicates)
-        import->duplicate_search = evd_duplicate_search_begin(call, &evd_plan_duplicate_search, &defaults)->base.id;
+        import->duplicate_search =
+            evd_duplicate_search_begin(call, &evd_plan_duplicate_search, &defaults, false)->base.id;
 }
 
 /* A row that could be added when all was judged cannot any more: what was added goes away again. */

@@ -58,7 +58,7 @@ operations:
     description: |
       Starts an operation that compares the project's studies, at most 400,000. It merges certain pairs without review work
       and queues the other probable ones. `result.duplicates` has the counts. Cancelling keeps the merges made so far.
-      It is `Fenced` while another search runs, such as the one that an import starts.
+      It first waits for a running search, such as the one that an import starts.
     request: {queueOnly: false}
     response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: duplicateSearch, status: running, phase: planning, progress: {done: 0, total: 0}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 0, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
   ListDuplicates:

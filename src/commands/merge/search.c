@@ -3,6 +3,9 @@
  * rest.
  *
  * The blocking index is in memory. After a restart the comparison starts again, and finds the pairs it already stored.
+ *
+ * A project runs one search at a time. Every import starts one, so a request often meets it. That request gets its own
+ * operation, which waits: the running search may have other options, or have passed the place of a new study.
  */
 #include "commands/merge/transition.h"
 #include "evidenced/base/uuid_map.h"
@@ -195,11 +198,43 @@ static bool settle_derive(struct evd_call *call, struct evd_phase_step *step) {
     return is_done;
 }
 
+/* Waiting for another search. Stored operations index the phases, so this is the first step of the comparison. */
+
+struct turn {
+    const struct evd_operation_scope *holder;
+};
+
+static bool is_waiting(const struct evd_phase_step *step) {
+    return evd_uuid_is_nil(step->operation->scope);
+}
+
+static void planning_read(struct evd_call *call, struct evd_phase_step *step) {
+    if (is_waiting(step))
+        EVD_WANT(call, OPERATION_SCOPE, evd_duplicate_search_scope(call), &EVD_PHASE_READS(call, step, turn)->holder);
+    else
+        compare_read(call, step);
+}
+
+static struct evd_outcome planning_refuse(struct evd_call *call, struct evd_phase_step *step) {
+    (void)call;
+    const bool must_wait = is_waiting(step) && ((const struct turn *)step->reads)->holder != NULL;
+    return evd_outcome_of(must_wait ? EVD_FENCED : EVD_OK);
+}
+
+static bool planning_derive(struct evd_call *call, struct evd_phase_step *step) {
+    if (!is_waiting(step)) return compare_derive(call, step);
+    struct evd_operation_scope scope = {.base.id = evd_duplicate_search_scope(call),
+                                        .operation = step->operation->base.id};
+    step->operation->scope = scope.base.id;
+    EVD_INSERT_RECORD(call, operation_scope, &scope);
+    return false;
+}
+
 const struct evd_operation_plan evd_plan_duplicate_search = {
     .kind = EVD_OPERATION_DUPLICATE_SEARCH,
     .state = &evd_type_find_duplicates_request,
     .needs = EVD_CAN_ADMINISTER,
-    .phases = EVD_PHASES({EVD_PHASE_PLANNING, true, compare_read, NULL, compare_derive},
+    .phases = EVD_PHASES({EVD_PHASE_PLANNING, true, planning_read, planning_refuse, planning_derive},
                          {EVD_PHASE_APPLYING, true, certain_read, NULL, settle_derive},
                          {EVD_PHASE_APPLYING, true, queued_read, NULL, settle_derive},
                          {EVD_PHASE_REPORTING, true, probable_read, NULL, settle_derive}),
@@ -209,23 +244,14 @@ static void find_read(struct evd_call *call) {
     EVD_WANT(call, OPERATION_SCOPE, evd_duplicate_search_scope(call), &call->state);
 }
 
-/* Retryable, because every import starts a search, and a script may ask for another right after it. */
-static struct evd_outcome find_refuse(struct evd_call *call) {
-    if (call->state == NULL) return evd_ok();
-    return (struct evd_outcome){
-        .code = EVD_FENCED,
-        .detail = EVD_TEXT("A duplicate search is running in this project. Try again when it has ended.")};
-}
-
 static void find_derive(struct evd_call *call) {
-    evd_receipt_of_operation(call, evd_duplicate_search_begin(call, &evd_plan_duplicate_search, call->request));
+    const bool waits = call->state != NULL;
+    evd_receipt_of_operation(call, evd_duplicate_search_begin(call, &evd_plan_duplicate_search, call->request, waits));
 }
 
 const struct evd_command evd_command_find_duplicates = {
     EVD_DEFINITION_COMMAND("FindDuplicates", "/duplicates/find", find_duplicates_request, operation_view),
     .commit = EVD_COMMIT_OPERATION,
-    .outcomes = EVD_OUTCOMES(EVD_FENCED),
     .read = find_read,
-    .refuse = find_refuse,
     .derive = find_derive,
 };
