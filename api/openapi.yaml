@@ -2739,7 +2739,7 @@ paths:
       description: |-
         Stores what the preview shows: studies, exclusions, final answers and analyses. The caller becomes administrator and reviewer.
         Nobody sees the project until it is complete. After a failure, the same request with the same key goes on where it stopped.
-        `Malformed` while the preview is not `ready`. The doubts `recipes` and `better` change no number, so they only leave their analyses `unconfirmed`.
+        `Malformed` while the preview is not `ready`. The doubts `recipes` and `better`, and `differences` where the data point at no column, only leave their analyses `unconfirmed`.
 
         A name of more than 360 bytes is shortened, and ends in a code of the whole name, so two names stay two. A study that awaits
         classification or is ongoing is included by its abstract and undecided at full text.
@@ -10427,7 +10427,7 @@ paths:
       description: |-
         Starts an operation that compares the project's studies, at most 400,000. It merges certain pairs without review work
         and queues the other probable ones. `result.duplicates` has the counts. Cancelling keeps the merges made so far.
-        It is `Fenced` while another search runs, such as the one that an import starts.
+        It first waits for a running search, such as the one that an import starts.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -10534,7 +10534,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/MergeStudyConflict"
+          $ref: "#/components/responses/FindDuplicatesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -10551,7 +10551,6 @@ paths:
       x-outcomes:
         - RetryableConflict
         - Locked
-        - Fenced
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
@@ -13593,7 +13592,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/CreateImportConflict"
+          $ref: "#/components/responses/FindDuplicatesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14156,7 +14155,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/CreateImportConflict"
+          $ref: "#/components/responses/FindDuplicatesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14387,7 +14386,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/CreateImportConflict"
+          $ref: "#/components/responses/FindDuplicatesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -22250,7 +22249,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/CreateImportConflict"
+          $ref: "#/components/responses/FindDuplicatesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -68936,60 +68935,6 @@ components:
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
                 LockNotHeld: "#/components/schemas/LockNotHeld"
-    CreateImportConflict:
-      description: |-
-        - `RetryableConflict`: Busy.
-        - `Locked`: The study is being updated in bulk.
-        - `OutcomeUnknown`: The result is not known yet.
-        - `Refused`: Not allowed.
-        - `SizeLimitExceeded`: Too large.
-        - `CommandDigestMismatch`: The Idempotency-Key was used before.
-        - `StageCompleted`: The stage is completed.
-        - `StudyBusy`: Somebody is working on the study.
-        - `NotReady`: The stage has unfinished work.
-        - `InUse`: In use.
-        - `Cancelled`: Cancelled.
-        - `ValidationFailed`: The content is not valid.
-      headers:
-        X-Request-Id:
-          $ref: "#/components/headers/RequestId"
-        Retry-After:
-          $ref: "#/components/headers/RetryAfter"
-        Preference-Applied:
-          $ref: "#/components/headers/PreferenceApplied"
-        Idempotency-Replayed:
-          $ref: "#/components/headers/IdempotencyReplayed"
-      content:
-        application/problem+json:
-          schema:
-            oneOf:
-              - $ref: "#/components/schemas/RetryableConflict"
-              - $ref: "#/components/schemas/Locked"
-              - $ref: "#/components/schemas/OutcomeUnknown"
-              - $ref: "#/components/schemas/Refused"
-              - $ref: "#/components/schemas/SizeLimitExceeded"
-              - $ref: "#/components/schemas/CommandDigestMismatch"
-              - $ref: "#/components/schemas/StageCompleted"
-              - $ref: "#/components/schemas/StudyBusy"
-              - $ref: "#/components/schemas/NotReady"
-              - $ref: "#/components/schemas/InUse"
-              - $ref: "#/components/schemas/Cancelled"
-              - $ref: "#/components/schemas/ValidationFailed"
-            discriminator:
-              propertyName: outcome
-              mapping:
-                RetryableConflict: "#/components/schemas/RetryableConflict"
-                Locked: "#/components/schemas/Locked"
-                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                Refused: "#/components/schemas/Refused"
-                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                StageCompleted: "#/components/schemas/StageCompleted"
-                StudyBusy: "#/components/schemas/StudyBusy"
-                NotReady: "#/components/schemas/NotReady"
-                InUse: "#/components/schemas/InUse"
-                Cancelled: "#/components/schemas/Cancelled"
-                ValidationFailed: "#/components/schemas/ValidationFailed"
     CreateProjectConflict:
       description: |-
         - `RetryableConflict`: Busy.
@@ -69317,6 +69262,60 @@ components:
                 RetryableConflict: "#/components/schemas/RetryableConflict"
                 Refused: "#/components/schemas/Refused"
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+    FindDuplicatesConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `StudyBusy`: Somebody is working on the study.
+        - `NotReady`: The stage has unfinished work.
+        - `InUse`: In use.
+        - `Cancelled`: Cancelled.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+        Preference-Applied:
+          $ref: "#/components/headers/PreferenceApplied"
+        Idempotency-Replayed:
+          $ref: "#/components/headers/IdempotencyReplayed"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/StudyBusy"
+              - $ref: "#/components/schemas/NotReady"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/Cancelled"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                StudyBusy: "#/components/schemas/StudyBusy"
+                NotReady: "#/components/schemas/NotReady"
+                InUse: "#/components/schemas/InUse"
+                Cancelled: "#/components/schemas/Cancelled"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     FixConflict:
       description: |-
         - `StaleBase`: The base version has changed.

@@ -99,3 +99,14 @@ Berg 2019,Pain,6 weeks,40,4,2,40,5,2,Sweden`;
   assert.ok(openOf(proposed).includes('baselines:Pain'));
   assert.deepEqual(openOf(await read({ recipes: proposed.recipes })), openOf(proposed));
 });
+
+test('a column that only differs stops nothing, unless it parts the benefits from the harms', async () => {
+  const lead = new Caller(daemon, 'evidenced:create-project');
+  async function isReady(lastEvents: number): Promise<boolean> {
+    const rows = ['Lund 2020,5,50,9,50,p', 'Berg 2019,4,50,8,50,p', `Moe 2021,${lastEvents},50,7,50,q`];
+    const sheet = ['Study,event.e,n.e,event.c,n.c,Zq', ...rows].join('\n');
+    const request = withLine({ answers: answerList({ direction: 'lower' }) }, sheet);
+    return (await body(lead.ask('POST', '/v1/project-imports/preview', request))).ready;
+  }
+  assert.deepEqual([await isReady(3), await isReady(20)], [true, false]);
+});

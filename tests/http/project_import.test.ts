@@ -262,7 +262,7 @@ test('evidencectl lists the open questions, and prints the id last', async () =>
   writeFileSync(path, SHEET);
   assert.match(run(['project', 'import', path], 3), /--answer 'control[^=]*=Rest'/);
   const answered = ['project', 'import', path, '--answer', 'control=Rest', '--answer', 'direction=lower'];
-  assert.match(run(answered, 3), /Setting[^]*--answer 'differences=describe'/);
+  assert.match(run([...answered, '--dry-run'], 0), /Setting[^]*--answer 'differences=describe'[^]*unconfirmed/);
   answered.push('--answer', 'differences=describe');
   assert.match(run([...answered, '--dry-run'], 0), /Death +2 +RR +0\.5 /);
   assert.doesNotMatch(run(['project', 'list'], 0), /Walking again/);

@@ -21,7 +21,7 @@ const KINDS = {
   OPEN: ['Questions', 'Nothing is stored while one of these is open.'],
   DOUBT: [
     'Doubts',
-    'The preview uses the first answer until you give one. All must be answered but `recipes`, which changes no number.',
+    'The preview uses the first answer until you give one. All but `recipes` and most `differences` must be answered.',
   ],
   SETTING: ['Settings', 'These need no answer. One changes how the file is read.'],
 };

@@ -30,7 +30,7 @@ operations:
     description: |
       Stores what the preview shows: studies, exclusions, final answers and analyses. The caller becomes administrator and reviewer.
       Nobody sees the project until it is complete. After a failure, the same request with the same key goes on where it stopped.
-      `Malformed` while the preview is not `ready`. The doubts `recipes` and `better` change no number, so they only leave their analyses `unconfirmed`.
+      `Malformed` while the preview is not `ready`. The doubts `recipes` and `better`, and `differences` where the data point at no column, only leave their analyses `unconfirmed`.
 
       A name of more than 360 bytes is shortened, and ends in a code of the whole name, so two names stay two. A study that awaits
       classification or is ongoing is included by its abstract and undecided at full text.

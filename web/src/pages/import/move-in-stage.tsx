@@ -123,7 +123,7 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
   const send: UploadProps['send'] = async (file, data, options, previewed) => {
     const { problem, report, isCurrent, isReading } = table.preview;
     if (table.isShown && problem && !isReading) throw new Error(`A recipe is not complete. ${problem.sentence}`);
-    if (table.isShown && isCurrent && report!.questions.some(({ id, open }) => open && id !== 'recipes'))
+    if (table.isShown && isCurrent && !report!.ready && report!.questions.some(({ open }) => open))
       throw new Error(OPEN_QUESTIONS);
     // A daemon of the previous release assumes the answer to a doubt, unless it is told to ask.
     const chosen = { ...options, ...table.added(loadOptions(data)), askDoubts: true as const };

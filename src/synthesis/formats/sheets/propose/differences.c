@@ -187,10 +187,11 @@ static void doubt_column(struct evd_sheet_reader *reader, const struct evd_resul
 }
 
 static void ask_about_rest(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, struct evd_text id,
-                           const struct evd_sheet_column *example, size_t count) {
+                           const struct evd_sheet_column *example, size_t count, bool is_suspected) {
     static struct evd_imported_option options[] = {OPTION("describe", "They only describe the studies")};
     const struct evd_text where = evd_sheet_where(reader, sheet, NULL, example);
-    const struct evd_imported_question question = {.id = id, DOUBT(options, 0), .proposal = options[0].value};
+    const struct evd_imported_question question = {
+        .id = id, DOUBT(options, 0), .changes_no_number = !is_suspected, .proposal = options[0].value};
     (void)evd_sheet_askf(
         reader, question,
         "Rows that would be pooled differ in %zu other column%s, such as " EVD_TEXT_FMT
@@ -198,12 +199,16 @@ static void ask_about_rest(struct evd_sheet_reader *reader, const struct evd_res
         count, count == 1 ? "" : "s", EVD_TEXT_ARG(where));
 }
 
-/* A column whose values suggest a meaning gets its own doubt. One answer settles all the others. */
+/*
+ * A column whose values suggest a meaning gets its own doubt, and one answer settles all the others. Those stop an
+ * import only if the data point at one of them: nearly every sheet has a column that merely differs, such as Country.
+ */
 static void ask_about_suspects(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                                const struct suspect *suspects) {
     const struct evd_text id = evd_sheet_question_id(reader, "differences", sheet->name);
     const struct evd_sheet_column *example = NULL;
     size_t rest = 0;
+    bool is_suspected = false;
     for (unsigned reasons = 2 * HAS_PROPOSAL - 1; reasons > 0; reasons--)
         for (size_t i = 0; i < sheet->column_count; i++) {
             const struct evd_sheet_column *column = &sheet->columns[i];
@@ -211,15 +216,18 @@ static void ask_about_suspects(struct evd_sheet_reader *reader, const struct evd
                 column->is_rating_in_doubt || column->is_estimate_in_doubt || column->describes_design)
                 continue;
             if (reasons >= HAS_PROPOSAL) doubt_column(reader, sheet, column, &suspects[i]);
-            if (reasons < HAS_PROPOSAL && !column->is_chosen && rest++ == 0) example = column;
+            if (reasons >= HAS_PROPOSAL || column->is_chosen) continue;
+            if (rest++ == 0) example = column;
+            is_suspected |= (reasons & (SEPARATES_EFFECTS | TELLS_ROWS_APART)) != 0;
         }
     /* Any answer about a column of designs would stop them from being read, so it is named here instead. */
     for (size_t i = 0; i < sheet->column_count; i++) {
         if (suspects[i].reasons == 0 || !sheet->columns[i].describes_design) continue;
         example = &sheet->columns[i];
+        is_suspected = true;
         rest++;
     }
-    if (rest > 0) ask_about_rest(reader, sheet, id, example, rest);
+    if (rest > 0) ask_about_rest(reader, sheet, id, example, rest, is_suspected);
 }
 
 void evd_sheet_find_differences(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
