@@ -267,6 +267,9 @@ static struct evd_text add_tables(struct draft *draft, const struct evd_question
 /* The whole scale of the tool that the judgements suggest, so that later studies can be judged on it. */
 static unsigned scale_of(unsigned used) {
     const unsigned robins = JUDGEMENT(MODERATE) | JUDGEMENT(SERIOUS) | JUDGEMENT(CRITICAL);
+    /* ROBINS-E's "Very high" is read as critical too, but its scale must not bring ROBINS-I's rule on pooling. */
+    const unsigned robins_e = JUDGEMENT(SOME_CONCERNS) | JUDGEMENT(HIGH);
+    if ((used & robins) == JUDGEMENT(CRITICAL) && (used & robins_e) != 0) return used | JUDGEMENT(LOW) | robins_e;
     if ((used & robins) != 0) return used | JUDGEMENT(LOW) | robins | JUDGEMENT(NO_INFORMATION);
     if ((used & JUDGEMENT(SOME_CONCERNS)) != 0) return used | JUDGEMENT(LOW) | JUDGEMENT(HIGH);
     return used | JUDGEMENT(LOW) | JUDGEMENT(UNCLEAR) | JUDGEMENT(HIGH);
