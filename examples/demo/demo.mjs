@@ -60,13 +60,24 @@ async function reviewStudy(review, reviewer, study) {
   await review.mustSend(review.write(session, 'Complete', answers.slice(half)));
 }
 
+/* As the administrator sees them. A reviewer's receipt does not count her colleagues' commands. */
+const studyVersions = async (review) => (
+  new Map((await review.readAll(review.admin, `${review.path}/studies`)).map(({ id, version }) => [id, version])));
+
 /* Everybody at once, in the same order: they meet on the same studies all the time. */
 async function reviewStudies(review, from, to) {
   const studies = Array.from({ length: to - from }, (_, i) => from + i);
+  const before = await studyVersions(review);
   const begun = Date.now();
   await Promise.all(review.reviewers.map((reviewer) => (
     each(studies, (study) => reviewStudy(review, reviewer, study), TABS))));
-  return { sessions: studies.length * review.reviewers.length, seconds: (Date.now() - begun) / 1000 };
+  const seconds = (Date.now() - begun) / 1000;
+  const after = await studyVersions(review);
+  for (const id of review.studies.slice(from, to)) {
+    expect(after.get(id) - before.get(id) === 2 * review.reviewers.length,
+      `Each Save and Complete should have raised the version of study ${id} by one.`);
+  }
+  return { sessions: studies.length * review.reviewers.length, seconds };
 }
 
 async function workInPeace(review) {

@@ -44,7 +44,7 @@ async function refusedAndKept(review, tab, changed) {
 }
 
 const studyVersion = async (review, session) => (
-  (await review.read(session.reviewer.client, `${review.path}/studies/${review.studies[session.study]}`)).version);
+  (await review.read(review.admin, `${review.path}/studies/${review.studies[session.study]}`)).version);
 
 async function typeInTheFirst(review, tab) {
   say('Ada types remarks on a study. Nothing is saved yet; the tab autosaves after every word.');

@@ -45,7 +45,7 @@ async function recountSession(review, session, found) {
   session.readState = head?.state ?? null;
 }
 
-/* A study's counts are the sum of its sessions, and no two commands made the same version of it. */
+/* A study's counts are the sum of its sessions, and each of their commands raised its version. */
 async function recountStudies(review, found) {
   const studies = await review.readAll(review.admin, `${review.path}/studies`);
   found.studies = studies.length;
@@ -60,8 +60,8 @@ async function recountStudies(review, found) {
       counts.qualifying === completed && counts.savedIncomplete === places - completed &&
       counts.members.length === sessions.length;
     if (!fits) found.miscounted.push(id);
-    const made = sessions.flatMap((session) => session.versions.map((version) => version.studyVersion));
-    if (new Set(made).size !== made.length) found.overwritten.push(id);
+    const stamps = sessions.flatMap((session) => session.versions.map((version) => version.stamp));
+    if (new Set(stamps).size !== stamps.length || byId.get(id)?.version <= stamps.length) found.overwritten.push(id);
   });
 }
 

@@ -19,16 +19,16 @@ function world() {
     '/session/draft': { content: { answers: [{ value: 'w3' }] } },
     '/session/draft/conflicts': [{ id: 'c1' }],
     '/session/draft/conflicts/c1': { content: { answers: [{ value: 'w1 w4' }] } },
-    '/project/studies': [{ id: 's1', forms: [{ formId: 'f1', places: 1, savedIncomplete: 0, completed: 1, qualifying: 1,
-      members: [{}] }] }],
+    '/project/studies': [{ id: 's1', version: 3, forms: [{ formId: 'f1', places: 1, savedIncomplete: 0, completed: 1,
+      qualifying: 1, members: [{}] }] }],
   };
   const command = (key, receipt, holds) => ({ key, client, path, receipt: Buffer.from(receipt), holds: new Map(holds),
     firsts: 1, replays: 0, unanswered: 0, refusals: [], differing: false });
   const commands = [command('k1', 'first', [['a', ['y', 'x']]]),
     command('k2', 'second', [['a', ['x', 'y']], ['b', 2]])];
   const session = { reviewer: { client }, study: 0, path, base: 'v2', versions: [
-    { command: commands[0], versionId: 'v1', studyVersion: 2 },
-    { command: commands[1], versionId: 'v2', studyVersion: 3 }] };
+    { command: commands[0], versionId: 'v1', stamp: '2' },
+    { command: commands[1], versionId: 'v2', stamp: '3' }] };
   const review = { admin: client, path: '/project', form: 'f1', studies: ['s1'], sessions: [session], commands,
     tabs: [{ session, words: ['w1', 'w2', 'w3', 'w4'] }],
     daemon: { whenUp: async () => {} },
@@ -57,8 +57,9 @@ const wrongs = [
   ['a study counts somebody twice', ({ api }) => { api['/project/studies'][0].forms[0].places = 2; }, ['The counts']],
   ['a withdrawn place is counted', ({ api }) => { api['/session'].state = 'withdrawn'; }, ['The counts']],
   ['a study is gone', ({ api }) => api['/project/studies'].pop(), ['The counts']],
-  ['two commands made the same version of the study', ({ session }) => { session.versions[1].studyVersion = 2; },
+  ['two commands made the same version of the study', ({ api }) => { api['/project/studies'][0].version = 2; },
     ['Nothing is overwritten']],
+  ['two commands have one stamp', ({ session }) => { session.versions[1].stamp = '2'; }, ['Nothing is overwritten']],
   ['a receipt is another the second time', ({ api }) => { api.receipts.k1 = 'other'; }, ['Every receipt']],
   ['a word is not saved', ({ api }) => { api['/session'].answers[0].value = 'w1'; }, ['Nothing typed']],
   ['a draft is empty', ({ api }) => { api['/session/draft'].content = null; }, ['Nothing typed']],

@@ -161,7 +161,7 @@ export class Review {
     session.base = receipt.versionId;
     session.answers = command.holds;
     for (const answer of receipt.answers) session.revisions.set(answer.question, answer.revision);
-    session.versions.push({ command, versionId: receipt.versionId, studyVersion: receipt.studyVersion });
+    session.versions.push({ command, versionId: receipt.versionId, stamp: receipt.stamp });
     session.state = receipt.state;
   }
 

@@ -202,13 +202,23 @@ static void kill_after(unsigned answers) {
     (void)pthread_mutex_unlock(&run.mutex);
 }
 
+/* The checker orders commands by their receipts' study versions, which blinding would hide. */
+static void ask_to_see_all(struct reviewer *reviewer) {
+    char key[EVD_UUID_TEXT_BYTES + 1], path[100];
+    struct evd_reply reply;
+    (void)snprintf(path, sizeof path, "/v1/projects/%s/disclosures", desk.project);
+    ck_assert_int_eq(evd_client_post(&reviewer->client, path, evd_test_uuid(key), "{\"wholeProject\":true}", &reply),
+                     200);
+    evd_reply_done(&reply);
+}
+
 static void join(struct reviewer *reviewer) {
-    char subject[32], key[EVD_UUID_TEXT_BYTES + 1], id[EVD_UUID_TEXT_BYTES + 1], path[100], body[120];
+    char subject[32], key[EVD_UUID_TEXT_BYTES + 1], id[EVD_UUID_TEXT_BYTES + 1], path[100], body[160];
     struct evd_reply reply;
     (void)snprintf(subject, sizeof subject, "historian %u", reviewer->number);
     evd_uuid_format(evd_daemon_process_investigator(subject), id);
     (void)snprintf(path, sizeof path, "/v1/projects/%s/members", desk.project);
-    (void)snprintf(body, sizeof body, "{\"investigatorId\":\"%s\",\"roles\":[\"reviewer\"]}", id);
+    (void)snprintf(body, sizeof body, "{\"investigatorId\":\"%s\",\"roles\":[\"reviewer\",\"reconciler\"]}", id);
     ck_assert_int_eq(evd_client_post(&desk.admin, path, evd_test_uuid(key), body, &reply), 200);
     evd_reply_done(&reply);
     reviewer->types = reviewer->number % 2 == 1;
@@ -217,6 +227,7 @@ static void join(struct reviewer *reviewer) {
     evd_client_init(&reviewer->client, &process, subject, false);
     reviewer->where = (struct evd_daemon_process){.api_port = process.api_port, .admin_port = process.admin_port};
     reviewer->client.process = &reviewer->where;
+    ask_to_see_all(reviewer);
 }
 
 static void list_versions(struct reviewer *reviewer, unsigned study) {

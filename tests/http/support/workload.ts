@@ -87,7 +87,8 @@ export async function recount(
       assert.deepEqual(values, { randomised: true, participants: at + 1, blinding: 'double', remarks: `by ${at + 1}` });
     }
   for (const study of all[0]!.keys()) {
-    const entry = ((await review.admin.get(`${review.path}/studies/${study}`)).json as Schemas['StudyView']).forms[0]!;
+    const { forms, version } = (await review.admin.get(`${review.path}/studies/${study}`)).json as Schemas['StudyView'];
+    const entry = forms[0]!;
     assert.deepEqual(
       [entry.places, entry.completed, entry.qualifying, entry.ready],
       [people.length, people.length, people.length, true],
@@ -95,13 +96,7 @@ export async function recount(
     assert.deepEqual(entry.members!.map((one) => one.reviewerId).sort(), people.map((one) => one.id).sort());
     const stamps = all.flatMap((one) => one.get(study)!.map(({ receipt }) => receipt.stamp));
     assert.equal(new Set(stamps).size, stamps.length, 'no two commands on a study have one stamp');
-    const studyVersions = all
-      .flatMap((one) => one.get(study)!.map(({ receipt }) => receipt.studyVersion))
-      .sort((a, b) => a - b);
-    assert.deepEqual(
-      studyVersions,
-      Array.from({ length: 2 * people.length }, (_, i) => (versionsBefore.get(study) ?? 1) + i + 1),
-      'each command moved the study by one',
-    );
+    // The lead's view, because a reviewer's receipt does not count her colleagues' commands.
+    assert.equal(version, (versionsBefore.get(study) ?? 1) + stamps.length, 'each command moved the study by one');
   }
 }
