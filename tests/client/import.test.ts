@@ -42,7 +42,7 @@ test('5,000 rows whose answer is lost three times, once with the page, are impor
   assert.equal(again.operation.counts.added, 5_000);
   assert.deepEqual([lost, seen.at(-1), await studiesOf(review)], [4, again.operation.progress.total, 5_000]);
   const listed = await review.admin.get(`${review.path}/operations`);
-  assert.equal(listed.json.items.length, 1);
+  assert.deepEqual(listed.json.items.map(({ id }: OperationView) => id), [again.operation.duplicateSearchId, again.operation.id]);
 });
 
 test('a dry run adds nothing, a file that cannot be read says where, an undone import is gone', async () => {

@@ -25,10 +25,11 @@ const single = { agreement: { mode: 'single' } } as const;
 
 /** `succeeded`, or the outcome with which the operation was refused. */
 async function remove(review: Review, path: string): Promise<string> {
-  const { status, refusal } = await body(
-    review.admin.ask('DELETE', `${review.path}/${path}`, { headers: { Prefer: 'wait=30' } }),
-  );
-  return refusal ?? status;
+  const { status, json, text } = await review.admin.ask('DELETE', `${review.path}/${path}`, {
+    headers: { Prefer: 'wait=30' },
+  });
+  assert.equal(status, json.operation ? 409 : 200, text);
+  return json.operation?.refusal ?? json.status;
 }
 
 function asAdmin(review: Review, line: string): string {

@@ -116,7 +116,8 @@ test('linked reports are screened separately, and extracted and counted as one s
   for (const person of [ada, ben]) await chain.extract(person, protocol, 'complete');
   await approve(review);
   const { stamp } = await body(link(followUp, protocol));
-  await body(link(protocol, main));
+  assert.equal((await link(protocol, main)).problem.outcome, 'Refused');
+  await body(admin.post(`${path}/studies/${protocol}/link`, { mainReportId: main, keepFinalAnswers: false }));
   assert.deepEqual(
     [await suggested(), await reports(), await reports(ada)],
     [

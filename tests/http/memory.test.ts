@@ -62,9 +62,9 @@ test(
     const daemon = await Daemon.start({ ...PATIENT, 'subject-in-flight': '2' });
     t.after(() => daemon.done());
     const ada = new Caller(daemon, 'evidenced:create-project');
-    const rows = Array.from({ length: 220 }, (_, i) => `Lund${i} 2020,0.${i + 1},0.3,${`Ward ${i}. `.repeat(400)}`);
+    const rows = Array.from({ length: 220 }, (_, i) => `Lund${i} 2020,0.${i + 101},0.3,${`Ward ${i}. `.repeat(400)}`);
     const sheet = { text: ['Study,logOR,SE,Setting', ...rows].join('\n'), headers: { 'Content-Type': 'text/csv' } };
-    const answers = encodeURIComponent('[{"id":"direction","value":"lower"}]');
+    const answers = encodeURIComponent('[{"id":"direction","value":"lower"},{"id":"differences","value":"describe"}]');
     const { id } = await body(ada.ask('POST', `/v1/project-imports?answers=${answers}`, sheet));
     const path = `/v1/projects/${id}/exports/review.html`;
 

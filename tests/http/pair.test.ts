@@ -43,12 +43,13 @@ test('a partner who reconciles gets no vote, conflict or comparison before finis
     `studies/${study}/history`,
     `${profile}/conflicts`,
     `${profile}/agreement`,
-    'exports/decisions.csv',
+    'exports/decisions.csv?omitHidden=true',
   ]) {
     const { status, text } = await ben.get(`${review.path}/${path}`);
     assert.equal(status, 200, path);
     assert.doesNotMatch(text, /Hidden|exclude/, path);
   }
+  await ben.refused('Refused', 'GET', `${review.path}/exports/decisions.csv`);
   await ben.refused('Refused', 'GET', `${review.path}/studies/${study}/${profile}/history`);
   await ben.refused('Refused', 'POST', `${taskPath(review)}/task/start`, { body: {} });
   await body(screening.decide(ben, study, 'include'));

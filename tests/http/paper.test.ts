@@ -83,6 +83,7 @@ test('each file is its single export, now and at an earlier time, and the README
   await review.addStudies(
     ['Zorn', 'Hart', 'Moss'].map((name) => ({ title: `By ${name}`, authors: `${name} A`, year: 2001 })),
   );
+  await posted(review.admin, `${review.path}/duplicates/find`, {});
   const screening = await Screening.add(review, { agreement: { mode: 'single' } });
   for (const study of review.studies) await body(screening.decide(ada, study, 'include'));
   await complete(review, ada, review.studies[0]!, trial);

@@ -70,11 +70,17 @@ static void add_studies(struct project *project) {
     }
 }
 
+/* An administrator also asks to see all work, because the measured reads are those of a lead who sees it. */
 static void add_reviewer(const struct project *project, unsigned person, bool is_admin) {
     char id[BENCH_TEXT_BYTES];
     evd_uuid_format(bench_person(person), id);
     create(project, "members",
            json_pack("{s:s, s:[s, s*]}", "investigatorId", id, "roles", "reviewer", is_admin ? "admin" : NULL), id);
+    if (!is_admin) return;
+    char path[BENCH_PATH_BYTES], *receipt;
+    (void)snprintf(path, sizeof path, "%s/disclosures", project->path);
+    project->asker.ask(project->asker.self, person, path, NULL, "{\"wholeProject\":true}", &receipt);
+    free(receipt);
 }
 
 static struct project project_of(struct bench_asker asker, unsigned size) {
@@ -91,7 +97,8 @@ static struct project project_of(struct bench_asker asker, unsigned size) {
     create(&project, "forms",
            json_pack("{s:s, s:{s:i}, s:o}", "name", "F", "capacity", "target", 1, "questions", questions(0)),
            project.form);
-    create(&project, "stages", json_pack("{s:s, s:s}", "name", "Extraction", "formId", project.form),
+    create(&project, "stages",
+           json_pack("{s:s, s:s, s:n}", "name", "Extraction", "formId", project.form, "requiresInclude"),
            project.extraction);
     json_decref(request(&project, "forms", project.form, "/publications", json_pack("{s:i}", "baseVersion", 2)));
     /* Filling the pool while it is empty keeps the fill out of the measurements. */

@@ -54,12 +54,13 @@ test('a three-member replica set', { skip: skipWithout('mongod') }, async (suite
   daemons.push(await survivor.beside(), await survivor.beside());
 
   await suite.test(`an import of ${file.name} is exact through a step-down`, async () => {
+    const path = `${review.path}/imports?skipRefused=true&findDuplicates=false`;
     const request = { key: newKey(), text: file.text, headers: { 'Content-Type': 'text/csv' } };
-    await retry(() => review.admin.ask('POST', `${review.path}/imports?skipRefused=true`, request));
+    await retry(() => review.admin.ask('POST', path, request));
     await stepDown();
     for (const daemon of [...daemons].reverse()) {
       review.admin.moveTo(daemon);
-      const { json, text } = await retry(() => review.admin.finish(`${review.path}/imports?skipRefused=true`, request));
+      const { json, text } = await retry(() => review.admin.finish(path, request));
       assert.deepEqual(
         [json.status, json.counts.added, json.counts.matched, json.counts.refused],
         ['succeeded', file.added, file.matched, file.refused],

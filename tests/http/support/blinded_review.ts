@@ -21,7 +21,9 @@ export async function blindedReview(daemon: Daemon, titles: string[]) {
   );
   const form = await body(admin.post(`${path}/forms`, { name: 'Data', capacity: { target: 1 }, questions: DESIGN }));
   const combined = await Screening.add(review, { agreement: { mode: 'dual' } }, { formId: form.id, name: 'Both' });
-  const sharing = await body(admin.post(`${path}/stages`, { name: 'Same form', formId: form.id }));
+  const sharing = await body(
+    admin.post(`${path}/stages`, { name: 'Same form', formId: form.id, requiresInclude: null }),
+  );
   await body(admin.post(`${path}/forms/${form.id}/publications`, { baseVersion: 3 }));
   const file = fileOf(['title', ...titles].join('\n'));
   const imported: string = (await body(admin.finish(`${path}/imports`, file))).id;

@@ -132,12 +132,13 @@ export class LabelledReview {
   }
 
   /** Publishes the present labels of the outcomes and units. */
-  async publishOutcomes(): Promise<void> {
+  async publishOutcomes(policy?: Schemas['PublicationPolicyInput']): Promise<void> {
     const { admin, path, form } = this.review;
     await posted(admin, `${path}/forms/${form}/publications`, {
       baseVersion: (await this.get(`forms/${form}`)).version,
       outcomeList: { questionId: 'listed', outcomes: this.outcomes() },
       correctedUnits: Object.keys(UNITS),
+      policy,
     });
     await settled(this.review);
     this.formVersion++;

@@ -98,7 +98,8 @@ export class Renaming {
       const one = labels.get(id);
       for (const holder of labels.namesakes(one)) await this.giveUnusedLabel(holder);
       one.state = 'listed';
-      await this.publish(one);
+      // Asking the finished studies for it would be work that the plain review lacks.
+      await this.renamed.publishOutcomes({ completed: 'keepCounted', askAdditions: false });
     });
 
   /** Without a name, the treated arm gets one that may be another intervention's. `swap` gives it the control's. */

@@ -56,7 +56,7 @@ START_TEST(a_differing_column_is_doubted_under_any_heading) {
         {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,p", LOWER, ""},
         {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,q", LOWER, "differences=describe"},
         {COUNTS ",Zq\nA,1,9,2,9,\nB,1,9,3,9,x", LOWER, "differences=describe"},
-        {COUNTS ",,Zq\nA,1,9,2,9,p,1\nB,1,9,3,9,q,1", LOWER, "column:6=ignore"},
+        {COUNTS ",,Zq\nA,1,9,2,9,p,1\nB,1,9,3,9,q,1", LOWER, "differences=describe"},
         {COUNTS ",Zq\nA,1,9,2,9,1\nB,1,9,3,9,1\nC,2,9,3,9,-1", LOWER, "differences=describe"},
         {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,q", LOWER "|column:Zq=characteristic", ""},
         {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,q", LOWER "|differences=describe", ""},
