@@ -1166,7 +1166,7 @@ paths:
                 state: savedIncomplete
                 formVersion: 1
                 stamp: "117203451199488006"
-                exposureClass: unknown
+                exposureClass: independent
                 draftEtag: 1
                 answers:
                   - question: randomised
@@ -16781,7 +16781,7 @@ paths:
                 state: savedIncomplete
                 formVersion: 1
                 stamp: "117203451199488006"
-                exposureClass: unknown
+                exposureClass: independent
                 draftEtag: 1
                 answers:
                   - question: randomised
@@ -44424,7 +44424,8 @@ components:
           type: integer
           format: int64
           minimum: 1
-          description: The study's version after this.
+          description: The study's version after this. While blinding hides work there from the caller, it counts only corrections
+            of the study.
         dependentClaim:
           type: string
           maxLength: 60
@@ -62579,7 +62580,8 @@ components:
           type: integer
           format: int64
           minimum: 1
-          description: The study's version after this.
+          description: The study's version after this. While blinding hides work there from the caller, it counts only corrections
+            of the study.
         draftEtag:
           type: integer
           format: int64

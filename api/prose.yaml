@@ -318,7 +318,7 @@ members:
   stayed: Studies that were not removed because they are in use.
   studies: The rows.
   studyId: The study.
-  studyVersion: The study's version after this.
+  studyVersion: The study's version after this. While blinding hides work there from the caller, it counts only corrections of the study.
   suspendedGraceMinutes: "How long a suspended claim is retained. Default: 120."
   target: The required number of completed reviews.
   title: The title.

@@ -235,7 +235,7 @@ operations:
       state: savedIncomplete
       formVersion: 1
       stamp: "117203451199488006"
-      exposureClass: unknown
+      exposureClass: independent
       draftEtag: 1
       answers: [{question: randomised, value: true, revision: c3d4e5f6-0718-892a-b3c4-d5e6f708192a}]
   ListSessionVersions:
