@@ -8240,7 +8240,7 @@ paths:
         Creates a stage with its first settings. Several stages may bind one form and then share the work on it. Binding a published form starts
         a `reevaluation` operation.
 
-        A stage without a profile follows the last screening, unless it has `requiresInclude`; `null` takes every study. If the screening
+        A stage follows the last screening, unless it has `requiresInclude` or a profile that another stage names; `null` takes every study. If the screening
         branches, that member is needed. Screening that is added later does not change the stage. Results omit what the flow excludes in any case.
 
         Needs the role `admin`. The body has at most 1 MiB.

@@ -188,7 +188,7 @@ const struct evd_ctl_verb evd_ctl_verb_prisma_source = {
 };
 
 static enum evd_ctl_exit set_retrieval(struct evd_ctl *ctl) {
-    const char *base = evd_ctl_base_value(ctl, "the study's status in the export retrieval.csv, as in --base sought");
+    const char *base = evd_ctl_base_value(ctl, "the study's present status, as in --base sought");
     return evd_ctl_post(ctl, EVD_CTL_PATH_SET_RETRIEVAL, NULL,
                         json_pack("{ss ss* ss*}", "status", ctl->operands[0], "baseStatus", base, "reason",
                                   evd_ctl_value(ctl, EVD_CTL_OPTION_REASON)));

@@ -19,7 +19,7 @@ async function requirementOf(review: Review, members: object): Promise<string | 
   return (await read(review, `/stages/${id}`)).requiresInclude;
 }
 
-test('a new stage without a profile follows the last screening, unless it says otherwise', async () => {
+test('a new stage follows the last screening, unless it says otherwise', async () => {
   const review = await Review.ready(daemon);
   const formId = review.form;
   assert.equal(await requirementOf(review, { formId }), undefined);
@@ -40,6 +40,15 @@ test('a change of other settings keeps the requirement', async () => {
   const settings = { baseVersion: 1, formId: review.form };
   await body(review.admin.finish(`${review.path}/stages/${id}/settings`, { body: settings }));
   assert.equal((await read(review, `/stages/${id}`)).requiresInclude, profile);
+});
+
+test('a further screening follows the last one, and a second stage of a profile does not follow itself', async () => {
+  const review = await Review.ready(daemon);
+  const { profile: abstracts } = await Screening.add(review, SINGLE);
+  const { id } = await posted(review.admin, `${review.path}/profiles`, { name: 'Full text', definition: SINGLE });
+  assert.equal(await requirementOf(review, { name: 'Pilot', profileId: abstracts }), undefined);
+  assert.equal(await requirementOf(review, { name: 'Full text', profileId: id }), abstracts);
+  assert.equal(await requirementOf(review, { name: 'Data', formId: review.form }), id);
 });
 
 test('if the screening branches, a new stage must say which it follows', async () => {

@@ -132,17 +132,10 @@ static bool has_published_form(const struct settings_change *change) {
     return change->form != NULL && change->form->published_seq > 0;
 }
 
-static bool follows_screening(const struct evd_create_stage_request *request) {
-    return request->requires_include_presence == EVD_OMITTED && evd_uuid_is_nil(request->profile) &&
-           request->new_profile == NULL;
-}
-
 static void require_last_screening(struct evd_call *call, struct settings_change *change) {
-    struct evd_screening_sequence order;
     change->workflow = evd_workflow_read(call);
     change->lacks_last_screening =
-        !evd_screening_sequence_init(&order, change->workflow, evd_uuid_nil(), evd_uuid_nil());
-    change->settings.requires_include = evd_screening_sequence_last(&order);
+        !evd_new_stage_requirement(change->workflow, change->settings.profile, &change->settings.requires_include);
 }
 
 static struct evd_outcome branching_refusal(void) {
@@ -165,7 +158,7 @@ static void create_read(struct evd_call *call) {
         .order = request->order,
         .session_timeout_minutes = given_or(request->session_timeout_minutes, EVD_DEFAULT_TIMEOUT_MINUTES),
         .suspended_grace_minutes = given_or(request->suspended_grace_minutes, EVD_DEFAULT_GRACE_MINUTES)};
-    if (follows_screening(request)) require_last_screening(call, change);
+    if (request->requires_include_presence == EVD_OMITTED) require_last_screening(call, change);
     want_bindings(call, change);
     evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_stages, .limit = MOST_STAGES}, &change->siblings,
                     &change->sibling_count);

@@ -37,6 +37,23 @@ evd_uuid evd_screening_sequence_last(const struct evd_screening_sequence *order)
     return order->count == 0 ? evd_uuid_nil() : order->profiles[order->count - 1];
 }
 
+static bool names_profile(const struct evd_workflow *workflow, evd_uuid profile) {
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_settings_version *settings = workflow->stages[i].settings;
+        if (evd_uuid_equal(settings->profile, profile) || evd_uuid_equal(settings->requires_include, profile))
+            return true;
+    }
+    return false;
+}
+
+bool evd_new_stage_requirement(const struct evd_workflow *workflow, evd_uuid profile, evd_uuid *ret_required) {
+    struct evd_screening_sequence order = {0};
+    const bool is_new_step = evd_uuid_is_nil(profile) || !names_profile(workflow, profile);
+    if (is_new_step && !evd_screening_sequence_init(&order, workflow, evd_uuid_nil(), evd_uuid_nil())) return false;
+    *ret_required = evd_screening_sequence_last(&order);
+    return true;
+}
+
 /* One study. */
 
 struct passage {

@@ -25,7 +25,10 @@ export class Screening {
     const { admin, path } = review;
     const profile = await body(admin.post(`${path}/profiles`, { name: 'Criteria', definition }));
     await body(admin.post(`${path}/profiles/${profile.id}/publications`, { baseVersion: 1 }));
-    const stage = await body(admin.post(`${path}/stages`, { name: 'Screening', profileId: profile.id, ...settings }));
+    const takesEveryStudy = !review.daemon.released && { requiresInclude: null };
+    const stage = await body(
+      admin.post(`${path}/stages`, { name: 'Screening', profileId: profile.id, ...takesEveryStudy, ...settings }),
+    );
     return new Screening(review, profile.id, stage.id);
   }
 

@@ -24,6 +24,14 @@ bool evd_screening_sequence_init(struct evd_screening_sequence *order, const str
 /** Nil for a review without screening. */
 evd_uuid evd_screening_sequence_last(const struct evd_screening_sequence *order);
 
+/**
+ * The profile that a new stage requires if its request does not say: the last screening. Nil if there is none, or if
+ * another stage already uses or requires `profile`, which is the new stage's own (nil: none yet).
+ *
+ * Returns false if it would follow the last screening, but the screening branches.
+ */
+bool evd_new_stage_requirement(const struct evd_workflow *workflow, evd_uuid profile, evd_uuid *ret_required);
+
 struct evd_screening_stop {
     enum evd_position position; /* open: the study passed every profile */
     size_t step;                /* else the index of the profile that it did not pass */

@@ -165,6 +165,27 @@ START_TEST(results_omit_what_the_flow_drops_whichever_stage_holds_it) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: position", the_first_row_that_applies_is_the_position,
+START_TEST(a_new_step_follows_the_last_screening) {
+    /* `required` is a dash for none, and a question mark if the request must say. */
+    static const struct {
+        const char *stages;
+        char profile, required;
+    } cases[] = {{"", 'A', '-'},       {"--f-", 'A', '-'},  {"-A--", 'B', 'A'},      {CHAIN, '-', 'B'},
+                 {CHAIN, 'C', 'B'},    {CHAIN, 'A', '-'},   {"-A-- B-f-", 'B', '-'}, {TWO_WAYS, '-', '?'},
+                 {TWO_WAYS, 'D', '?'}, {TWO_WAYS, 'C', '-'}};
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
+        const struct evd_workflow workflow = workflow_of(cases[i].stages, &arena);
+        evd_uuid required = id_of('?');
+        ck_assert(evd_new_stage_requirement(&workflow, id_of(cases[i].profile), &required) ==
+                  (cases[i].required != '?'));
+        ck_assert_msg(evd_uuid_equal(required, id_of(cases[i].required)), "case %zu", i);
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: position", a_new_step_follows_the_last_screening, the_first_row_that_applies_is_the_position,
               a_stage_whose_profile_is_on_its_own_chain_makes_a_cycle,
               results_omit_what_the_flow_drops_whichever_stage_holds_it)
