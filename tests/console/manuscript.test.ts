@@ -79,7 +79,15 @@ story('the manuscript leads to its gaps, and downloads with its figures', async 
   await sees(page.locator('.manuscript'), 'Review question');
 
   assert.deepEqual(scripts, []);
-  const [saved] = await Promise.all([savedFile(page, 'Download › Paper Word'), sees(page, 'Drawing figure')]);
+  // The progress can come and go between two polls, so the page itself watches for it.
+  const progress = await page.evaluateHandle(() => {
+    const seen = { isShown: false };
+    const look = () => (seen.isShown ||= document.body.textContent.includes('Drawing figure'));
+    new MutationObserver(look).observe(document.body, { subtree: true, childList: true, characterData: true });
+    return seen;
+  });
+  const saved = await savedFile(page, 'Download › Paper Word');
+  assert.ok(await progress.evaluate(({ isShown }) => isShown));
   const everything = (await savedFile(page, 'Download › Everything ZIP')).bytes;
   const markdown = filesIn(everything, 'manuscript');
   const word = { bytes: markdown['manuscript.docx']! };
