@@ -75,7 +75,7 @@ testUpgrade(
       size: 'important',
       certainty: 'high',
       ...(release !== '0.7.0' && derived),
-      ...(release === '0.6.0' && { lastTime: '8 weeks' }),
+      ...(['0.6.0', ...since('0.9.0')].includes(release) && { lastTime: '8 weeks' }),
     });
     assert.equal(resultKeys?.length, release === '0.7.0' ? undefined : 3);
     if (release === '0.6.0') assert.equal(statement, undefined);
