@@ -62,6 +62,22 @@ static const char *import_path(struct evd_ctl *ctl) {
     return evd_buffer_text(&path).bytes;
 }
 
+/* With --json the import stays the only document of the output, unless the search was asked for. */
+static enum evd_ctl_exit await_search(struct evd_ctl *ctl, const char *id) {
+    if (!evd_ctl_has(ctl, EVD_CTL_OPTION_JSON) || evd_ctl_has(ctl, EVD_CTL_OPTION_FIND_DUPLICATES))
+        return evd_ctl_follow(ctl, EVD_CTL_PATH_GET_OPERATION, id, NULL);
+    struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_GET_OPERATION, id, NULL);
+    struct evd_ctl_answer answer;
+    enum evd_ctl_exit status = evd_ctl_operation_run(ctl, &call, "Working", &answer);
+    if (status != EVD_CTL_DONE) return status;
+    if (strcmp(evd_ctl_member(answer.json, "status"), "succeeded") != 0) {
+        evd_ctl_complain(ctl, "The file is imported, but the search for duplicates did not succeed.");
+        status = EVD_CTL_REFUSED;
+    }
+    evd_ctl_answer_done(&answer);
+    return status;
+}
+
 static enum evd_ctl_exit run_and_tell(struct evd_ctl *ctl, const struct evd_ctl_call *call, const char *doing) {
     struct evd_ctl_answer answer;
     enum evd_ctl_exit status = evd_ctl_operation_run(ctl, call, doing, &answer);
@@ -71,7 +87,7 @@ static enum evd_ctl_exit run_and_tell(struct evd_ctl *ctl, const struct evd_ctl_
     search = evd_uuid_parse(evd_text_from(search), &id) ? evd_ctl_canonical_id(ctl, search) : NULL;
     status = evd_ctl_operation_tell(ctl, &answer, false);
     if (status != EVD_CTL_DONE || search == NULL) return status;
-    return evd_ctl_follow(ctl, EVD_CTL_PATH_GET_OPERATION, search, NULL);
+    return await_search(ctl, search);
 }
 
 static enum evd_ctl_exit import(struct evd_ctl *ctl) {
