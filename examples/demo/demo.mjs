@@ -235,7 +235,8 @@ async function interruptedBulkUpdate(review, daemon, attempt = 1) {
   expect(await send() === null, 'The daemon should have been killed during the update.');
   await ended;
   await daemon.whenUp();
-  const { restored } = (await send()).json.result.bulkUpdate;
+  const { json } = await send();
+  const { restored } = (json.operation ?? json).result.bulkUpdate; // one that was rolled back is a refusal
   if (!restored && attempt < 3) { // a retried transaction moves the crash point
     const updated = (await read()).split(`"pdf${attempt}/`).length - 1;
     expect(updated === 0 || updated === review.studies.length, 'The update should have changed all studies or none.');

@@ -12,6 +12,9 @@
 
 enum { ROWS = 1200, MOST_PASSES = 40 }; /* two batches */
 
+/* An earlier import's duplicate search would resume at each start, and reach the crash points first. */
+#define WITHOUT_SEARCH "findDuplicates=false"
+
 static struct evd_daemon_process process;
 static struct desk desk;
 static unsigned next_row;
@@ -120,7 +123,7 @@ START_TEST(kill_9_at_every_point_of_every_step_and_after_a_restart_every_row_exi
     open_desk();
     for (size_t i = 0; i < POINTS; i++) {
         unsigned passes = 1;
-        while (import_through(points[i], passes, ""))
+        while (import_through(points[i], passes, "?" WITHOUT_SEARCH))
             ck_assert_uint_lt(++passes, MOST_PASSES);
         ck_assert_uint_gt(passes, 3); /* each batch at least */
     }
@@ -134,7 +137,7 @@ static bool undo_through(enum evd_crash_point point, unsigned passes) {
     char *csv = imports_csv(next_row, ROWS);
     next_row += ROWS;
     restart_whole();
-    struct evd_reply imported = import(evd_test_uuid(key), csv, "?skipRefused=true");
+    struct evd_reply imported = import(evd_test_uuid(key), csv, "?skipRefused=true&" WITHOUT_SEARCH);
     ck_assert_int_eq(imported.status, 200);
     (void)snprintf(below, sizeof below, "imports/%s/undo", evd_reply_text(&imported, "id"));
     stop(point, passes, wish);
@@ -186,6 +189,7 @@ START_TEST(kill_9_while_taking_over_leaves_it_to_the_next_start) {
     struct evd_reply again = import(key, csv, "");
     ck_assert_int_eq(again.status, 200);
     ck_assert_int_eq(count_of(&again, "added"), ROWS);
+    ck_assert_uint_eq(strlen(evd_reply_text(&again, "duplicateSearchId")), EVD_UUID_TEXT_BYTES);
     evd_reply_done(&again);
     evd_reply_done(&first);
     free(csv);

@@ -26,10 +26,10 @@ static void end(void) {
     evd_daemon_process_done(&process);
 }
 
-static void import(const char *csv, long long rows) {
+static void import(const char *csv, long long rows, const char *query) {
     char key[EVD_UUID_TEXT_BYTES + 1], *path;
     struct evd_reply reply;
-    ck_assert_int_gt(asprintf(&path, "/v1/projects/%s/imports", desk.project), 0);
+    ck_assert_int_gt(asprintf(&path, "/v1/projects/%s/imports%s", desk.project, query), 0);
     evd_client_finish(&desk.admin, path, evd_test_uuid(key), csv, "Content-Type: text/csv\r\n", &reply);
     ck_assert_msg(reply.status == 200, "%d %s", reply.status, reply.body);
     ck_assert_int_eq(json_integer_value(json_object_get(json_object_get(reply.json, "counts"), "added")), rows);
@@ -41,7 +41,7 @@ START_TEST(an_operation_is_seen_in_the_figures_and_the_log_and_what_it_is_about_
     struct evd_raw_client raw;
     static struct evd_raw_response page;
     begin();
-    import("title,doi\nA secret title,10.1000/secret\n", 1);
+    import("title,doi\nA secret title,10.1000/secret\n", 1, "?findDuplicates=false"); /* the only operation */
     evd_daemon_process_await_log(&process, "operation-settled");
     ck_assert(evd_daemon_process_has_logged(&process, "\"event\":\"operation-begun\""));
     ck_assert(evd_daemon_process_has_logged(&process, "\"kind\":\"import\""));
@@ -92,7 +92,7 @@ START_TEST(memory_is_given_back_after_large_imports_however_many_there_are) {
     begin();
     for (unsigned i = 0; i < IMPORTS && !IS_SANITIZED; i++) {
         char *csv = large_csv(i * ROWS, ROWS);
-        import(csv, ROWS);
+        import(csv, ROWS, "");
         free(csv);
     }
     if (!IS_SANITIZED) ck_assert_uint_le(own_mib(), MOST_MIB);
