@@ -36,6 +36,16 @@ static bool tells_answers(struct sim *sim, const struct sim_intent *intent, cons
     return map != NULL && json_array_size(rows) == named;
 }
 
+/* Once a colleague has worked on the study, a receipt counts only the study's corrections. */
+static int64_t version_shown(const struct evd_study *study, evd_uuid reviewer) {
+    for (size_t at = 0; study->summary != NULL && at < study->summary->forms.count; at++) {
+        const struct evd_form_summary *entry = &study->summary->forms.items[at];
+        for (size_t i = 0; i < entry->members.count; i++)
+            if (!evd_uuid_equal(entry->members.items[i].reviewer, reviewer)) return 1 + study->metadata_seq;
+    }
+    return study->base.version;
+}
+
 static bool tells_version(struct sim *sim, const struct sim_intent *intent, const json_t *receipt) {
     uint64_t then = intent->landed_at;
     evd_uuid of = sim_session_of(intent);
@@ -54,7 +64,8 @@ static bool tells_version(struct sim *sim, const struct sim_intent *intent, cons
            version->form_version_seq == sim_number_in(receipt, "formVersion") &&
            version->pin_count == sim_number_in(receipt, "answerCount") &&
            draft->etag == sim_number_in(receipt, "draftEtag") &&
-           study->base.version == sim_number_in(receipt, "studyVersion") && tells_answers(sim, intent, receipt);
+           version_shown(study, intent->caller) == sim_number_in(receipt, "studyVersion") &&
+           tells_answers(sim, intent, receipt);
 }
 
 /* Drafts. */

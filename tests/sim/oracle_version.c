@@ -159,8 +159,8 @@ static void check_version(struct sim *sim, const struct sim_intent *intent,
 static void check_exposures(struct sim *sim, const struct sim_intent *intent,
                             const struct evd_form_session_version *version) {
     const json_t *exposures = json_object_get(intent->asked_for, "exposures");
-    if (version->exposures_declared != json_is_array(exposures))
-        sim_fail(sim, "a version says otherwise whether its author was shown something");
+    /* The service shows these reviewers nothing of each other, so it knows that also without a report. */
+    if (!version->exposures_declared) sim_fail(sim, "a version does not know what its author was shown");
     for (size_t i = 0; i < json_array_size(exposures) && !sim->failed; i++) {
         evd_uuid revision;
         const char *text = json_string_value(json_array_get(exposures, i));

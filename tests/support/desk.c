@@ -35,6 +35,9 @@ static void make_project(struct desk *desk) {
     struct evd_reply reply = post(desk, print("/v1/projects"), print("{\"name\":\"A review\"}"));
     take_id(&reply, "id", desk->project);
     evd_reply_done(&reply);
+    /* The administrator will not review, so she asks once to see all work. */
+    reply = post(desk, print("/v1/projects/%s/disclosures", desk->project), print("{\"wholeProject\":true}"));
+    evd_reply_done(&reply);
 }
 
 static void join_reviewers(struct desk *desk, const struct evd_daemon_process *process) {

@@ -245,7 +245,7 @@ START_TEST(a_saved_resolution_blocks_completion_only_while_it_has_candidates) {
 }
 END_TEST
 
-START_TEST(a_finished_review_has_no_findings_until_prisma_and_the_results_differ) {
+START_TEST(a_finished_review_has_no_findings_until_an_extracted_study_leaves_it) {
     struct chain chain;
     const struct target at = open_with_extracted_study(&chain, 1);
     ck_assert(step_reconcile(&chain, at));
@@ -262,7 +262,7 @@ START_TEST(a_finished_review_has_no_findings_until_prisma_and_the_results_differ
     chain_must(&chain, &evd_command_set_retrieval, ADMIN, json_of("{'status':'notRetrieved'}"));
     expected = chain_expected(&chain);
     ck_assert_uint_eq(expected.in_form & ~expected.in_results, 1); /* the spare stage holds it, but no result does */
-    ck_assert_uint_eq(chain_check_findings(&chain, &expected), 0);
+    ck_assert_uint_eq(chain_check_findings(&chain, &expected), 1); /* its final answers are left out */
     delete_and_close(&chain);
 }
 END_TEST
@@ -321,7 +321,7 @@ END_TEST
 EVD_TEST_MAIN("chain", a_link_outlives_a_publication_a_completed_stage_and_a_restore,
               additions_are_answered_or_fall_to_the_reconciler_and_a_unit_is_corrected,
               a_saved_resolution_blocks_completion_only_while_it_has_candidates,
-              a_finished_review_has_no_findings_until_prisma_and_the_results_differ,
+              a_finished_review_has_no_findings_until_an_extracted_study_leaves_it,
               every_reader_agrees_about_every_study_and_every_stage_can_be_completed,
               every_mark_and_the_methods_follow_what_members_could_read,
               late_answers_are_independent_only_if_nobody_could_read_them,
