@@ -23,6 +23,7 @@ export interface Response {
 }
 
 export interface Operation {
+  operationId: string;
   'x-command'?: string;
   'x-outcomes'?: string[];
   'x-refusals'?: string[];
