@@ -27,14 +27,14 @@ export function scrambleSentences(): void {
     const text = /^application\/(problem\+)?json/.test(type) ? await response.clone().text() : '';
     const isProblem = type.includes('problem');
     if (!text || !(isProblem || text.includes('"findings"'))) return response;
-    // A download ends with a mark that states its size. That is dropped, with the headers that announce it.
+    // Scrambling changes the size, so an end mark and the headers that state the size are dropped.
     const json = JSON.parse(text.slice(0, text.lastIndexOf('}') + 1), (member, value) => {
       if (member === (isProblem ? 'errors' : 'findings') && Array.isArray(value)) value.forEach(scramble);
       return value;
     });
     if (isProblem) scramble(json);
     const scrambled = new Response(JSON.stringify(json), response);
-    for (const name of ['content-length', 'preference-applied']) scrambled.headers.delete(name);
+    for (const name of ['content-length', 'body-length', 'preference-applied']) scrambled.headers.delete(name);
     return scrambled;
   };
 

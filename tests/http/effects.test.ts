@@ -70,7 +70,9 @@ test('progress follows votes into a dependent stage, and reviewers see only thei
     blindedScreening: { untouched: 1, started: 3 },
     extraction: null,
     ownScreening: { screened: 3, left: 1 },
-    reviewers: [{ reviewerId: ada.id, screened: 3, included: 2, excluded: 1, incomplete: 0, completed: 0, needsUpdating: 0 }],
+    reviewers: [
+      { reviewerId: ada.id, screened: 3, included: 2, excluded: 1, incomplete: 0, completed: 0, needsUpdating: 0 },
+    ],
   });
   assert.equal((await progress(second)).studies, 1);
   await body(first.adjudicate(admin, (await first.conflicts())[0]!, 'include'));
