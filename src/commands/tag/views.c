@@ -73,6 +73,19 @@ const struct evd_command evd_command_get_study_tags = {
 /* A caller from whom votes may be hidden gets the names that she can see on this many of the last tagged studies. */
 enum { LAST_TAGGED_STUDIES = 200 };
 
+/* Replaces each merged study with its primary, which shows its tags. A primary may have been merged in turn. */
+static void read_primaries(struct evd_call *call, const struct evd_study **studies, size_t count) {
+    for (bool has_merged = true; has_merged;) {
+        has_merged = false;
+        for (size_t i = 0; i < count; i++) {
+            if (!evd_study_is_merged(studies[i])) continue;
+            EVD_WANT(call, STUDY, studies[i]->removed->merged_into, &studies[i]);
+            has_merged = true;
+        }
+        evd_reader_fetch(call);
+    }
+}
+
 static void add_last_tagged(struct evd_call *call, struct evd_tags *tags) {
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_scan scan = {.index = EVD_INDEX_changed_tags, .descending = true, .limit = LAST_TAGGED_STUDIES};
@@ -86,6 +99,7 @@ static void add_last_tagged(struct evd_call *call, struct evd_tags *tags) {
     }
     const struct evd_workflow *workflow = evd_workflow_read(call);
     evd_reader_fetch(call);
+    read_primaries(call, studies, count);
     tags->items = EVD_ARRAY_COPY(arena, tags->items, tags->count, total);
     for (size_t i = 0; i < count; i++) {
         if (!evd_study_exists(studies[i])) continue;
