@@ -81,12 +81,15 @@ test('additions that were asked for from the start are independent', async () =>
 });
 
 test('Ada finalises Ben’s answer to a new question, and is then asked for it', async () => {
-  const { ada, ben, answer, publish, finalise, setPolicy, reported } = await finished();
+  const { review, ada, ben, answer, publish, finalise, setPolicy, reported } = await finished();
   await publish(KEEP);
   await answer(ben, FUNDER);
   await finalise(FUNDER, ada);
   await setPolicy(ASK);
   await answer(ada, FUNDER);
+  // The final answers in force do not rest on her late answer yet.
+  const { text: methods } = await review.admin.get(`${review.path}/exports/methods.txt`);
+  assert.match(methods, /worked independently.*\(funder\)\. For 1 study, it was extracted by one reviewer alone/);
   assert.deepEqual(await reported(), ['unknown']);
 });
 

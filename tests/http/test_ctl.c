@@ -282,7 +282,7 @@ static const struct {
     {"member set ada reviewer", 2, "with --issuer"},
     {"member remove " NOBODY, 0, NOBODY},
     {"stage create ''", 2, "must not be empty"},
-    {"stage create ' '", 3, "/name: A name is needed. (blank)"},
+    {"stage create ' '", 3, "/name: This must not be blank. (blank)"},
     {"stage create x --form " NOBODY, 3, "unknownForm"},
     {"form create @/missing.json", 1, "missing.json: No such file or directory."},
     {"form create @", 1, "Is a directory"},
