@@ -24546,7 +24546,7 @@ paths:
       summary: Get the agreement in screening
       description: |-
         Uses each study's votes as they were when it first had enough. Later corrections, tie-breaks and adjudications do not count.
-        Nor does a vote that was withdrawn before anybody else had voted.
+        A vote that its author withdrew counts as if it stood, unless the withdrawal `cancels` it.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -44443,8 +44443,9 @@ components:
           description: Where the answers are stored when the form's slot was refused.
         staysRated:
           type: boolean
-          description: "Of a withdrawal: the agreement can still count the withdrawn vote, because a colleague had voted or
-            written on the study, or an upgrade is not yet activated."
+          description: "Of a withdrawal: the agreement treats the vote as if it stood, because the study had enough votes, or its
+            author could see a colleague's vote or message. Until an upgrade is activated it is always true, and the
+            vote counts only if she votes again."
     DecisionView:
       type: object
       description: A vote, its withdrawal or an adjudication.
@@ -44542,8 +44543,8 @@ components:
             before 0.6.0."
         cancels:
           type: boolean
-          description: "Of a withdrawal: nobody else had voted, so the vote is no rating, and its author can still vote
-            independently."
+          description: "Of a withdrawal: the vote cannot have shown its author a conflict, so it is no rating, and she can still
+            vote independently."
     DecisionViewOrNull:
       type:
         - object
@@ -44643,8 +44644,8 @@ components:
             before 0.6.0."
         cancels:
           type: boolean
-          description: "Of a withdrawal: nobody else had voted, so the vote is no rating, and its author can still vote
-            independently."
+          description: "Of a withdrawal: the vote cannot have shown its author a conflict, so it is no rating, and she can still
+            vote independently."
     DefinitionEventKind:
       type: string
       description: "What happened. `forceCompleted`: the stage was completed despite blockers."
@@ -46096,7 +46097,7 @@ components:
         - `notAReviewer`: This person is not a reviewer in this project.
         - `stageOrProject`: Give either a stage, with or without a study, or the whole project.
         - `countOrStudies`: Give one of a count, a list of studies, or all studies without a reviewer.
-        - `blank`: A name is needed.
+        - `blank`: This must not be blank.
         - `empty`: This must not be empty.
         - `outOfRange`: The number is out of range; a cap must be at least the target.
         - `noStageToDiscuss`: A message belongs to a stage of this project that has a screening profile or a form.
@@ -67353,8 +67354,13 @@ components:
           description: The version whose `recheck` selected this vote. It does not count while that policy is in force.
         cancels:
           type: boolean
-          description: "Of a withdrawal: nobody else had voted, so the vote is no rating, and its author can still vote
-            independently."
+          description: "Of a withdrawal: the vote cannot have shown its author a conflict, so it is no rating, and she can still
+            vote independently."
+        staysRated:
+          type: boolean
+          description: "Of a withdrawal: the agreement treats the vote as if it stood, because the study had enough votes, or its
+            author could see a colleague's vote or message. Until an upgrade is activated it is always true, and the
+            vote counts only if she votes again."
     WaitingKind:
       type: string
       description: What waits. GetOverview defines each kind.

@@ -84,7 +84,8 @@ static void check_vote(struct evd_call *call, const struct evd_study *study, con
     bool same = evd_uuid_equal(decision->author, vote->reviewer) && decision->verdict.value == vote->verdict.value &&
                 decision->profile_seq == vote->profile_seq && evd_text_equal(decision->reason, vote->reason) &&
                 decision->origin.value == vote->origin.value && decision->withdrawn == withdrawn &&
-                decision->unsure == vote->unsure && decision->cancels == vote->cancels;
+                decision->unsure == vote->unsure && decision->cancels == vote->cancels &&
+                decision->stays_rated == vote->stays_rated;
     expect(call, EVD_CHECK_SCREENING, study, same, "a vote equal to decision", vote->decision);
 }
 

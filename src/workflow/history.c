@@ -87,15 +87,19 @@ struct evd_session_versions evd_session_versions_read(struct evd_call *call, evd
     return found;
 }
 
+const struct evd_outcome_version *evd_outcome_version_at(struct evd_call *call, const struct evd_study *study,
+                                                         evd_uuid profile, evd_stamp stamp) {
+    const struct evd_value key[] = {{.kind = EVD_VALUE_UUID, .uuid = study->base.id},
+                                    {.kind = EVD_VALUE_UUID, .uuid = profile}};
+    const struct evd_scan scan = {.index = EVD_INDEX_outcome_versions, .equal = key, .equal_count = 2};
+    return evd_latest_at(call, scan, offsetof(struct evd_outcome_version, seq), stamp);
+}
+
 const struct evd_screening_outcome *evd_outcome_at(struct evd_call *call, const struct evd_study *study,
                                                    evd_uuid profile, evd_stamp stamp) {
     const struct evd_screening_outcome *current = evd_screening_find(study, profile)->outcome;
     if (current == NULL || study->base.stamp <= stamp) return current;
-    const struct evd_value key[] = {{.kind = EVD_VALUE_UUID, .uuid = study->base.id},
-                                    {.kind = EVD_VALUE_UUID, .uuid = profile}};
-    const struct evd_scan scan = {.index = EVD_INDEX_outcome_versions, .equal = key, .equal_count = 2};
-    const struct evd_outcome_version *version =
-        evd_latest_at(call, scan, offsetof(struct evd_outcome_version, seq), stamp);
+    const struct evd_outcome_version *version = evd_outcome_version_at(call, study, profile, stamp);
     return version == NULL ? NULL : version->outcome;
 }
 

@@ -94,15 +94,17 @@ static struct evd_vote *read_vote(struct evd_call *call, evd_uuid id) {
                                   .profile_seq = decision->profile_seq,
                                   .origin = decision->origin,
                                   .unsure = decision->unsure,
-                                  .drawn_at = decision->drawn_at};
+                                  .drawn_at = decision->drawn_at,
+                                  .stays_rated = decision->stays_rated};
     return evd_arena_copy(evd_call_arena(call), &vote, sizeof vote);
 }
 
-/* Rebuilds the study's summary for a profile as it was at `stamp`, with the votes that produced `outcome`. */
+/* Rebuilds the study's summary for a profile as it was at `stamp`, with the votes that produced `version`. */
 static struct evd_profile_summary entry_of(struct evd_call *call, const struct evd_profile *profile,
                                            const struct evd_profile_summary *now,
-                                           const struct evd_screening_outcome *outcome, evd_stamp stamp) {
+                                           const struct evd_outcome_version *version, evd_stamp stamp) {
     struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_screening_outcome *outcome = version->outcome;
     struct evd_profile_summary entry = {.profile = now->profile,
                                         .outcome = evd_arena_copy(arena, outcome, sizeof *outcome),
                                         .adjudication = read_vote(call, outcome->adjudication),
@@ -110,6 +112,10 @@ static struct evd_profile_summary entry_of(struct evd_call *call, const struct e
     for (size_t i = 0; i < outcome->inputs.count; i++) {
         const struct evd_vote *vote = read_vote(call, outcome->inputs.items[i]);
         if (vote != NULL) EVD_LIST_PUT(arena, entry.votes, NULL, vote);
+    }
+    for (size_t i = 0; i < version->rated_withdrawals.count; i++) {
+        const struct evd_vote *withdrawal = read_vote(call, version->rated_withdrawals.items[i]);
+        if (withdrawal != NULL) EVD_LIST_PUT(arena, entry.withdrawals, NULL, withdrawal);
     }
     /* Votes that had stopped counting still show that screening had begun. */
     for (size_t i = 0; i < now->votes.count; i++)
@@ -153,10 +159,10 @@ const struct evd_study *evd_screened_study_at(struct evd_call *call, const struc
     for (size_t i = 0; i < summary->profiles.count; i++) {
         const struct evd_profile_summary *now = &summary->profiles.items[i];
         const struct evd_profile *profile = profile_in(workflow, now->profile);
-        const struct evd_screening_outcome *outcome =
-            profile == NULL ? NULL : evd_outcome_at(call, study, now->profile, stamp);
-        if (outcome == NULL) continue;
-        struct evd_profile_summary entry = entry_of(call, profile, now, outcome, stamp);
+        if (profile == NULL || now->outcome == NULL) continue;
+        const struct evd_outcome_version *version = evd_outcome_version_at(call, study, now->profile, stamp);
+        if (version == NULL) continue;
+        struct evd_profile_summary entry = entry_of(call, profile, now, version, stamp);
         EVD_LIST_PUT(arena, past->summary->profiles, NULL, &entry);
     }
     return past;
@@ -235,7 +241,7 @@ size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *pr
             EVD_LIST_PUT(arena, all, NULL, &submission);
             doubts.with_token |= vote->with_token;
             is_cancelled |= vote->cancels; /* and so are the votes that the cancelled one had corrected */
-            if (is_cancelled) continue;
+            if (is_cancelled || vote->stays_rated) continue; /* the rating is the vote that it withdrew */
             if (!vote->unblinded) EVD_LIST_PUT(arena, history, NULL, &submission);
             is_first_informed = vote->unblinded;
         }

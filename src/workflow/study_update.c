@@ -214,6 +214,7 @@ static void write_outcomes(struct evd_call *call, const struct evd_study_update 
                                               .recorded_at = call->now_ms};
         version.base.id = evd_made_id("outcomeVersion", version.study, version.profile, (uint64_t)version.seq);
         version.decision = cause_of(update, entry);
+        version.rated_withdrawals = evd_screening_rated_withdrawals(entry, evd_call_arena(call));
         EVD_INSERT_RECORD(call, outcome_version, &version);
     }
 }

@@ -1,8 +1,9 @@
-// A vote that is taken back before anybody else has voted is no rating. Any other stays one.
+// A vote that is taken back before it can have shown a conflict is no rating. Any other stays one.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import type { Caller, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
+import { operate } from './support/merging.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -12,12 +13,16 @@ before(async () => (daemon = await Daemon.start()));
 after(() => daemon.done());
 
 /** Ada and Bea screen one study. */
-async function pair({ roles = ['reviewer', 'reconciler'] as Schemas['Role'][], consensus = true } = {}) {
+async function pair({
+  roles = ['reviewer', 'reconciler'] as Schemas['Role'][],
+  consensus = true,
+  mode = { mode: 'dual' } as Schemas['AgreementInput'],
+} = {}) {
   const review = await Review.create(daemon);
   const { admin, path } = review;
   const [ada, bea] = [await review.member(...roles), await review.member(...roles)];
   await review.addStudies([{ title: 'A trial' }]);
-  const screening = await Screening.add(review, { agreement: { mode: 'dual', consensus } });
+  const screening = await Screening.add(review, { agreement: { ...mode, consensus } });
   const study = review.studies[0]!;
   const own = async (person: Caller) => (await screening.read(person, study)).own!;
   return {
@@ -107,4 +112,82 @@ test('a cancelled vote stays hidden, and its author can be the third person who 
   assert.equal((await screening.read(bea, study)).adjudication!.origin, undefined);
   assert.match(await methods(), /by a person who had not voted/);
   await verified(review);
+});
+
+test('an undone vote keeps its conflict in the agreement, whoever votes next and at every earlier time', async () => {
+  const { review, ada, bea, vote, undo, percent, methods } = await pair({ roles: ['reviewer'] });
+  await vote(ada, 'include');
+  await vote(bea, 'exclude');
+  const { stamp, staysRated } = await undo(bea);
+  assert.equal(staysRated, true);
+  assert.equal(await percent(), '0.00');
+
+  const { stamp: settledAt } = await vote(await review.member('reviewer'), 'include');
+  assert.equal(await percent(), '0.00');
+  const settled = await methods();
+  assert.match(settled, /voted independently \(n = 1\).* 0\.0%/);
+  const past = async (asOf: string) => (await review.admin.get(`${review.path}/exports/methods.txt?asOf=${asOf}`)).text;
+  const earlier = [await past(stamp), await past(settledAt)];
+  assert.match(earlier[1]!, / 0\.0%/);
+  await verified(review);
+
+  await operate(review, `members/${bea.id}/withdraw-work`, { reason: 'Second account' });
+  assert.equal(await percent(), '100.00');
+  assert.deepEqual([await past(stamp), await past(settledAt)], earlier);
+  await verified(review);
+});
+
+test('a blinded lead cannot tell whether two undone votes agreed', async () => {
+  const shown = [];
+  for (const second of ['include', 'exclude']) {
+    const { review, screening, ada, bea, vote, undo } = await pair({ roles: ['reviewer'] });
+    const lead = await review.member('admin', 'reviewer');
+    await vote(ada, 'include');
+    await vote(bea, second);
+    for (const person of [ada, bea]) assert.equal((await undo(person)).staysRated, true);
+    assert.equal((await body(lead.get(`${review.path}/profiles/${screening.profile}/agreement`))).items, 0);
+    const { status, text } = await lead.get(`${review.path}/exports/methods.txt`);
+    assert.equal(status, 200);
+    assert.doesNotMatch(text, /\d%/);
+    shown.push(text.split('\n').filter((line) => /screened|assessed/.test(line)));
+  }
+  assert.deepEqual(shown[0], shown[1]);
+});
+
+for (const roles of [['reviewer', 'reconciler'], ['reviewer']] as Schemas['Role'][][])
+  test(`a colleague’s cancelled vote does not prevent a ${roles.join(' and ')} from cancelling`, async () => {
+    for (const isAdaFirst of [true, false]) {
+      const { review, ada, bea, vote, undo, percent, methods } = await pair({ roles });
+      for (const person of [bea, ada]) {
+        await vote(person, 'exclude');
+        assert.equal((await undo(person)).staysRated, undefined);
+      }
+      for (const person of isAdaFirst ? [ada, bea] : [bea, ada]) await vote(person, 'include');
+      assert.equal(await percent(), '100.00');
+      assert.doesNotMatch(await methods(), /changing their vote|could see a colleague/);
+      await verified(review);
+    }
+  });
+
+test('where three vote, the second vote stays rated only if its author could see the first', async () => {
+  for (const couldSee of [true, false]) {
+    const roles: Schemas['Role'][] = couldSee ? ['reviewer', 'reconciler'] : ['reviewer'];
+    const { review, ada, bea, vote, undo, percent } = await pair({ roles, mode: { mode: 'majority', reviewers: 3 } });
+    await vote(ada, 'include');
+    await vote(bea, 'exclude');
+    assert.equal(Boolean((await undo(bea)).staysRated), couldSee);
+    await vote(bea, 'include');
+    await vote(await review.member('reviewer'), 'include');
+    assert.equal(await percent(), couldSee ? '33.33' : '100.00');
+  }
+});
+
+test('a vote is cancelled if the only other one was withdrawn by an administrator', async () => {
+  const { review, ada, bea, vote, undo } = await pair({ roles: ['reviewer'] });
+  await vote(ada, 'include');
+  const refused = await review.admin.post(`${review.path}/members/${ada.id}/withdraw-work`, {});
+  assert.match(refused.text, /This must not be blank/);
+  await operate(review, `members/${ada.id}/withdraw-work`, { reason: 'Second account' });
+  await vote(bea, 'exclude');
+  assert.equal((await undo(bea)).staysRated, undefined);
 });

@@ -37,6 +37,10 @@ struct evd_session_versions evd_session_versions_read(struct evd_call *call, evd
 const struct evd_screening_outcome *evd_outcome_at(struct evd_call *call, const struct evd_study *study,
                                                    evd_uuid profile, evd_stamp stamp);
 
+/** The stored version of that outcome. Always reads from the store. */
+const struct evd_outcome_version *evd_outcome_version_at(struct evd_call *call, const struct evd_study *study,
+                                                         evd_uuid profile, evd_stamp stamp);
+
 /** The stages, profiles and forms that were deleted after the stamp. Returns the count. */
 size_t evd_deleted_since(struct evd_call *call, evd_stamp stamp, const struct evd_deleted_definition ***ret_deleted);
 

@@ -30,8 +30,8 @@ struct evd_vote_doubts {
 
 /**
  * One study's ratings for agreement statistics: the verdicts that reviewers gave without seeing others' votes. Follows
- * each of `votes` back through its corrections, up to a cancelled vote. Returns the number of ratings. `ret_doubts` may
- * be NULL.
+ * each of `votes` (evd_screening_rated_decisions) back through its corrections, up to a cancelled vote. Returns the
+ * number of ratings. `ret_doubts` may be NULL.
  */
 size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *profile,
                              const struct evd_decision *const *votes, size_t vote_count,

@@ -6,8 +6,6 @@
 #include "evidenced/workflow/screening_history.h"
 #include "evidenced/workflow/study_update.h"
 
-_Static_assert(EVD_AGREEMENT_PAGE *EVD_LIMIT_SUMMARY_MEMBERS <= EVD_LIMIT_READ_KEYS, "a page's votes fit one get");
-
 static const struct evd_text table_name = EVD_TEXT_INIT("votes");
 
 static void count_study(struct evd_call *call, const struct evd_profile *profile,
@@ -23,6 +21,7 @@ static void count_study(struct evd_call *call, const struct evd_profile *profile
 struct votes {
     const struct evd_profile *profile;
     const struct evd_decision **current[EVD_AGREEMENT_PAGE];
+    size_t counts[EVD_AGREEMENT_PAGE];
 };
 
 static void votes_read(struct evd_call *call) {
@@ -33,11 +32,15 @@ static void votes_read(struct evd_call *call) {
     if (state->profile == NULL) return;
     const struct evd_workflow *workflow = evd_workflow_read(call);
     size_t count = evd_agreement_page(call, &studies);
-    for (size_t i = 0; i < count; i++) {
-        const struct evd_profile_summary *entry = evd_screening_find(studies[i], call->ids.profile);
-        state->current[i] = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, entry->votes.count);
-        for (size_t at = 0; at < entry->votes.count; at++)
-            EVD_WANT(call, DECISION, entry->votes.items[at].decision, &state->current[i][at]);
+    for (size_t i = 0, keys = 0; i < count; i++) {
+        const struct evd_uuids rated =
+            evd_screening_rated_decisions(evd_screening_find(studies[i], call->ids.profile), evd_call_arena(call));
+        state->counts[i] = rated.count;
+        state->current[i] = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, rated.count);
+        for (size_t at = 0; at < rated.count; at++) {
+            EVD_WANT(call, DECISION, rated.items[at], &state->current[i][at]);
+            if (++keys % EVD_LIMIT_READ_KEYS == 0) evd_reader_fetch(call);
+        }
     }
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++) {
@@ -45,8 +48,7 @@ static void votes_read(struct evd_call *call) {
                          evd_screening_blinds(call->membership, studies[i], call->ids.profile);
         if (!is_hidden && evd_position_counts(evd_study_profile_position(workflow, call->ids.profile, studies[i],
                                                                          evd_call_arena(call))))
-            count_study(call, state->profile, state->current[i],
-                        evd_screening_find(studies[i], call->ids.profile)->votes.count);
+            count_study(call, state->profile, state->current[i], state->counts[i]);
         evd_agreement_pass(call, studies[i]);
     }
 }

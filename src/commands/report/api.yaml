@@ -55,7 +55,7 @@ operations:
     summary: Get the agreement in screening
     description: |
       Uses each study's votes as they were when it first had enough. Later corrections, tie-breaks and adjudications do not count.
-      Nor does a vote that was withdrawn before anybody else had voted.
+      A vote that its author withdrew counts as if it stood, unless the withdrawal `cancels` it.
     response: {items: 0, unanimous: 0, percentAgreement: null, fleissKappa: null, pairs: []}
   GetFormAgreement:
     tag: Reports
@@ -65,8 +65,8 @@ operations:
     response: {questions: [{question: blinding, label: Blinding, items: 0, unanimous: 0, percentAgreement: null, fleissKappa: null, pairs: []}]}
 
 members:
-  cancels: "Of a withdrawal: nobody else had voted, so the vote is no rating, and its author can still vote independently."
-  staysRated: "Of a withdrawal: the agreement can still count the withdrawn vote, because a colleague had voted or written on the study, or an upgrade is not yet activated."
+  cancels: "Of a withdrawal: the vote cannot have shown its author a conflict, so it is no rating, and she can still vote independently."
+  staysRated: "Of a withdrawal: the agreement treats the vote as if it stood, because the study had enough votes, or its author could see a colleague's vote or message. Until an upgrade is activated it is always true, and the vote counts only if she votes again."
   retrieval: The full text's retrieval status, if one was recorded.
   sourceType: The kind of source.
   supersedes: The step that this one corrects.

@@ -189,9 +189,12 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
         state->decision.exposure = evd_name_of(evd_exposure_worse(
             evd_vote_class(call->membership, update->study, state->decision.profile), state->by_messages));
         state->decision.unblinded = state->decision.exposure.value == EVD_EXPOSURE_INFORMED;
-        /* Release 0.9.0 would go on rating the vote. */
-        state->decision.cancels = evd_decision_cancels_vote(&state->decision, entry_of(state)) &&
-                                  evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS;
+        /* Release 0.9.0 rates a withdrawn vote if, and only if, its author votes again. */
+        if (state->decision.withdrawn && evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS) {
+            state->decision.cancels = evd_decision_cancels_vote(
+                &state->decision, entry_of(state), state->at.rules->profile->agreement, state->by_messages);
+            state->decision.stays_rated = !state->decision.cancels;
+        }
         receipt.stays_rated = state->decision.withdrawn && !state->decision.cancels;
         evd_step_note_work(update->study, state->decision.profile, evd_call_work_start(call, call->caller),
                            evd_call_arena(call));
@@ -259,7 +262,7 @@ static void withdraw_read(struct evd_call *call) {
         state->decision.profile_seq = own->profile_seq;
     }
     read_decision(call, state);
-    if (entry_of(state)->votes.count == 1) /* only then can they prevent a cancellation */
+    if (entry_of(state)->votes.count == 1 || (own != NULL && !entry_of(state)->revealed)) /* else it stays rated */
         state->by_messages = evd_messages_class_read(call, state->at.update->study, state->decision.profile, NULL);
     if (state->at.rules->form != NULL) read_unneeded_claim(call, state, state->at.rules->form);
 }

@@ -37,7 +37,7 @@ static void want_sources(struct evd_call *call, const struct evd_study *study, s
     if (item->change.keeps_finished) return;
     for (size_t i = 0; i < summary->profiles.count; i++) {
         const struct evd_profile_summary *entry = &summary->profiles.items[i];
-        const struct evd_vote *vote = evd_screening_vote(entry, item->change.member);
+        const struct evd_vote *vote = evd_screening_rated(entry, item->change.member);
         if (!evd_withdrawal_affects(entry, item->change.member)) continue;
         item->is_screened = true;
         EVD_WANT(call, PROFILE, entry->profile, &item->profiles[i]);
@@ -100,11 +100,11 @@ static struct evd_outcome apply_screening(struct evd_call *call, struct item *it
     evd_uuid member = item->change.member;
     for (size_t i = 0; i < summary->profiles.count; i++) {
         const struct evd_profile_summary *entry = &summary->profiles.items[i];
-        bool has_vote = evd_screening_vote(entry, member) != NULL;
+        bool has_vote = evd_screening_rated(entry, member) != NULL;
         if (!evd_withdrawal_affects(entry, member)) continue;
         if (item->profiles[i] == NULL || (has_vote && item->votes[i] == NULL))
             return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-        if (has_vote && entry->withdrawals.count >= EVD_LIMIT_SUMMARY_MEMBERS)
+        if (evd_screening_vote(entry, member) != NULL && entry->withdrawals.count >= EVD_LIMIT_SUMMARY_MEMBERS)
             return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_SUMMARY_MEMBERS, "withdrawn votes on a study");
         if (has_vote) item->withdrawals[i] = withdrawal_of(call, item, i, reason);
         evd_withdrawal_apply(item->update->study, item->profiles[i], member, item->withdrawals[i],

@@ -17,7 +17,7 @@ static bool is_adjudicator(const struct evd_profile_summary *entry, evd_uuid mem
 }
 
 bool evd_withdrawal_affects(const struct evd_profile_summary *entry, evd_uuid member) {
-    return evd_screening_vote(entry, member) != NULL || is_adjudicator(entry, member);
+    return evd_screening_rated(entry, member) != NULL || is_adjudicator(entry, member);
 }
 
 bool evd_withdrawal_has_session(const struct evd_study *study, evd_uuid form, evd_uuid member) {
@@ -50,7 +50,7 @@ bool evd_withdrawal_retracts(const struct evd_gold_snapshot *gold, evd_uuid memb
 void evd_withdrawal_apply(struct evd_study *study, const struct evd_profile *profile, evd_uuid member,
                           const struct evd_decision *withdrawal, struct evd_arena *arena) {
     const struct evd_profile_summary *before = evd_screening_find(study, profile->base.id);
-    assert((withdrawal != NULL) == (evd_screening_vote(before, member) != NULL));
+    assert((withdrawal != NULL) == (evd_screening_rated(before, member) != NULL));
     assert(withdrawal == NULL || withdrawal->withdrawn);
     if (is_adjudicator(before, member)) {
         struct evd_profile_summary entry = *before;
@@ -107,7 +107,7 @@ static void count_screening(const struct evd_study_withdrawal *change, const str
         return;
     }
     int result = entry->outcome->final.value;
-    counts->votes += evd_screening_vote(entry, change->member) != NULL;
+    counts->votes += evd_screening_rated(entry, change->member) != NULL;
     counts->adjudications += is_adjudicator(entry, change->member) && !evd_uuid_is_nil(entry->outcome->adjudication);
     counts->outcomes += (result == EVD_SCREENING_INCLUDED || result == EVD_SCREENING_EXCLUDED) &&
                         result != evd_screening_find(change->after, entry->profile)->outcome->final.value;

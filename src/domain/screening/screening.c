@@ -37,6 +37,29 @@ const struct evd_vote *evd_screening_withdrawal(const struct evd_profile_summary
     return NULL;
 }
 
+const struct evd_vote *evd_screening_rated(const struct evd_profile_summary *entry, evd_uuid reviewer) {
+    const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, reviewer);
+    return withdrawal != NULL && withdrawal->stays_rated ? withdrawal : evd_screening_vote(entry, reviewer);
+}
+
+struct evd_uuids evd_screening_rated_withdrawals(const struct evd_profile_summary *entry, struct evd_arena *arena) {
+    struct evd_uuids ids = {0};
+    for (size_t i = 0; i < entry->withdrawals.count; i++)
+        if (entry->withdrawals.items[i].stays_rated)
+            EVD_LIST_PUT(arena, ids, NULL, &entry->withdrawals.items[i].decision);
+    return ids;
+}
+
+struct evd_uuids evd_screening_rated_decisions(const struct evd_profile_summary *entry, struct evd_arena *arena) {
+    const struct evd_uuids withdrawals = evd_screening_rated_withdrawals(entry, arena);
+    struct evd_uuids ids = {EVD_NEW_ARRAY(arena, evd_uuid, entry->votes.count + withdrawals.count), 0};
+    for (size_t i = 0; i < entry->votes.count; i++)
+        ids.items[ids.count++] = entry->votes.items[i].decision;
+    for (size_t i = 0; i < withdrawals.count; i++)
+        ids.items[ids.count++] = withdrawals.items[i];
+    return ids;
+}
+
 bool evd_vote_counts(const struct evd_vote *vote, const struct evd_profile *profile) {
     return vote != NULL && vote->profile_seq >= profile->counted_from_seq && !evd_vote_is_rechecked(vote, profile);
 }
@@ -268,12 +291,15 @@ static void add_decision(struct evd_profile_summary *entry, const struct evd_dec
                             .origin = decision->origin,
                             .unsure = decision->unsure,
                             .drawn_at = decision->drawn_at,
-                            .cancels = decision->cancels};
+                            .cancels = decision->cancels,
+                            .stays_rated = decision->stays_rated};
     if (evd_decision_is_vote(decision)) {
         const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, vote.reviewer),
                               *previous = evd_screening_vote(entry, vote.reviewer);
-        if (decision->withdrawn && previous != NULL) vote.recheck_seq = previous->recheck_seq;
-        EVD_LIST_PUT(arena, entry->votes, previous, decision->withdrawn ? NULL : &vote);
+        const struct evd_vote *rated = evd_screening_rated(entry, vote.reviewer);
+        if (decision->withdrawn && rated != NULL) vote.recheck_seq = rated->recheck_seq;
+        if (!decision->withdrawn || previous != NULL)
+            EVD_LIST_PUT(arena, entry->votes, previous, decision->withdrawn ? NULL : &vote);
         if (decision->withdrawn || withdrawal != NULL)
             EVD_LIST_PUT(arena, entry->withdrawals, withdrawal, decision->withdrawn ? &vote : NULL);
         return;

@@ -18,6 +18,7 @@ enum mark { NO_MARK, INDEPENDENT, UNKNOWN, INFORMED, MARKS };
 struct involvement {
     bool has_asked, has_worked;
     bool has_handed_in;   /* any vote that was not cancelled; or the latest version, unless it is a Save */
+    bool is_rated;        /* has a vote, or withdrew it too late to cancel it */
     bool was_privileged;  /* held admin or reconciler after a colleague's first work */
     bool had_open_access; /* could then read an open step without asking */
     bool has_read;        /* the service gave them a colleague's work, or the gold */

@@ -72,18 +72,34 @@ void independence_note_work(struct independence *model, struct target at, bool i
     own->has_worked = true;
     own->has_handed_in = is_handed_in;
     if (at.stage == EXTRACTION) return;
+    own->is_rated = true;
     ck_assert_uint_lt(history->vote_count, MAX_VOTES);
     history->votes[history->vote_count].who = at.who;
     history->votes[history->vote_count++].mark = mark;
 }
 
-/* A vote that is withdrawn before anybody else has voted is no rating. The activation brings that, with strictness. */
+static bool cancels_vote(const struct independence *model, struct target at) {
+    const struct history *history = &model->histories[at.stage][at.study];
+    bool has_other_vote = false, has_other_rating = false;
+    for (unsigned other = 0; other < MEMBERS; other++) {
+        has_other_vote |= other != at.who && history->members[other].has_handed_in;
+        has_other_rating |= other != at.who && history->members[other].is_rated;
+    }
+    return !has_other_vote || (!has_other_rating && !history->was_settled && mark_of(model, at) == INDEPENDENT);
+}
+
+/* A withdrawn vote is either cancelled or stays rated. The activation brings that, with strictness. */
 void independence_note_withdrawal(struct independence *model, struct target at) {
     struct history *history = &model->histories[at.stage][at.study];
-    if (!model->is_strict || has_colleague(history, at.who)) return;
-    history->members[at.who].has_handed_in = false;
-    history->members[at.who].reported = NO_MARK;
-    history->vote_count = 0;
+    struct involvement *own = &history->members[at.who];
+    own->is_rated = model->is_strict && !cancels_vote(model, at);
+    if (!model->is_strict || own->is_rated) return;
+    own->has_handed_in = false;
+    own->reported = NO_MARK;
+    unsigned kept = 0;
+    for (unsigned i = 0; i < history->vote_count; i++)
+        if (history->votes[i].who != at.who) history->votes[kept++] = history->votes[i];
+    history->vote_count = kept;
 }
 
 void independence_note_access(struct independence *model, const struct expected *expected) {

@@ -75,7 +75,7 @@ static void expect_sentence(struct chain *chain, const char *paragraph, const ch
                  "“%s” should count the studies %#x in: %s", words, studies, paragraph);
 }
 
-/* The worse mark of the two votes that the agreement compares, or NO_MARK. `voters` has a bit for each current one. */
+/* The worse mark of the two votes that the agreement compares, or NO_MARK. `voters` has a bit for each rated voter. */
 static enum mark compared_mark(const struct history *history, unsigned voters) {
     enum mark earlier = NO_MARK;
     unsigned first = MEMBERS;
@@ -90,7 +90,7 @@ static enum mark compared_mark(const struct history *history, unsigned voters) {
     return NO_MARK;
 }
 
-/* Did a current voter cast an informed vote before two had cast other ones? */
+/* Did a rated voter cast an informed vote before two had cast other ones? */
 static bool was_informed_early(const struct history *history, unsigned voters) {
     unsigned compared = 0;
     bool is_informed = false;
@@ -110,12 +110,10 @@ static void check_screening(struct independence *model, const struct expected *e
     study_set studies[MARKS] = {0}, informed = 0;
     for (unsigned study = 0; study < chain->study_count; study++) {
         const struct history *history = &model->histories[stage][study];
-        const struct evd_profile_summary *entry =
-            evd_screening_find(chain_study(chain, study), chain->stages[stage].profile);
         study_set bit = expected->stages[stage].counted & 1U << study;
         unsigned voters = 0;
         for (unsigned who = 0; who < MEMBERS; who++) {
-            if (evd_screening_vote(entry, person(who)) == NULL) continue;
+            if (!history->members[who].is_rated) continue;
             voters |= 1U << who;
             if (history->members[who].reported == INFORMED) informed |= bit & expected->stages[stage].done;
         }

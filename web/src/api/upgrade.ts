@@ -4,7 +4,7 @@
 export const RELEASE_LEVEL = 10;
 /** From this level, one command can change the team size of several stages. */
 export const TEAM_SIZE_LEVEL = 10;
-/** From this level, a vote that is undone before anybody else has voted is no rating. */
+/** From this level, a vote that is undone before it can show a conflict is no rating. */
 export const CANCELLED_VOTES_LEVEL = 10;
 /** From this level, a successor owes only the additions. */
 export const SUCCESSORS_LEVEL = 9;

@@ -20,6 +20,15 @@ const struct evd_vote *evd_screening_withdrawal(const struct evd_profile_summary
 /** Has the reviewer a vote, or a withdrawn one that she did not cancel (cancelled_vote.h)? */
 bool evd_screening_took_part(const struct evd_profile_summary *entry, evd_uuid reviewer);
 
+/** The reviewer's vote, or her withdrawal that stays rated (cancelled_vote.h), or NULL. */
+const struct evd_vote *evd_screening_rated(const struct evd_profile_summary *entry, evd_uuid reviewer);
+
+/** The decisions from which agreement starts: each vote, and each withdrawal that stays rated. */
+struct evd_uuids evd_screening_rated_decisions(const struct evd_profile_summary *entry, struct evd_arena *arena);
+
+/** Only the withdrawals among those. */
+struct evd_uuids evd_screening_rated_withdrawals(const struct evd_profile_summary *entry, struct evd_arena *arena);
+
 /** Does the vote count under the profile's publication policy? False for NULL. */
 bool evd_vote_counts(const struct evd_vote *vote, const struct evd_profile *profile);
 

@@ -106,8 +106,9 @@ static void prefetch_votes(struct evd_call *call, struct evd_decision_copy *copy
     size_t count = 0;
     for (size_t i = 0; i < studies.count; i++) {
         const struct evd_profile_summary *entry = evd_screening_find(studies.items[i].screened, profile->base.id);
-        for (size_t at = 0; at < entry->votes.count && at < EVD_PREFETCHED_PEOPLE; at++)
-            evd_decision_copy_want(copy, entry->votes.items[at].decision, &votes[count++]);
+        const struct evd_uuids rated = evd_screening_rated_decisions(entry, evd_call_arena(call));
+        for (size_t at = 0; at < rated.count && at < EVD_PREFETCHED_PEOPLE; at++)
+            evd_decision_copy_want(copy, rated.items[at], &votes[count++]);
         if (entry->adjudication != NULL) evd_decision_copy_want(copy, entry->adjudication->decision, &votes[count++]);
     }
     while (count > 0) {
@@ -127,18 +128,19 @@ static struct evd_methods_votes read_votes(struct evd_call *call, const struct e
                                            const struct evd_study *study) {
     struct evd_methods_votes votes = {.entry = evd_screening_find(study, profile->base.id),
                                       .is_removed = study->removed != NULL};
+    const struct evd_uuids rated = evd_screening_rated_decisions(votes.entry, evd_call_arena(call));
+    const size_t count = rated.count;
     votes.is_hidden = evd_blinding_is_strict(call->membership) && votes.entry->outcome != NULL &&
-                      votes.entry->outcome->inputs.count > 0 &&
+                      (votes.entry->outcome->inputs.count > 0 || count > votes.entry->votes.count) &&
                       evd_screening_blinds(call->membership, study, profile->base.id);
-    size_t count = votes.entry->votes.count;
     const struct evd_decision **decisions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, count);
     const struct evd_decision *adjudication = NULL;
     struct evd_rating *ratings;
     if (votes.entry->adjudication != NULL) EVD_WANT(call, DECISION, votes.entry->adjudication->decision, &adjudication);
     for (size_t i = 0; i < count; i++)
-        EVD_WANT(call, DECISION, votes.entry->votes.items[i].decision, &decisions[i]);
+        EVD_WANT(call, DECISION, rated.items[i], &decisions[i]);
     evd_reader_fetch(call);
-    for (size_t i = 0; i < count && decisions[i] != NULL; i++) {
+    for (size_t i = 0; i < votes.entry->votes.count && decisions[i] != NULL; i++) {
         votes.is_adopted |= !evd_uuid_is_nil(decisions[i]->adopted_by);
         votes.is_merged |= !evd_uuid_equal(decisions[i]->study, decisions[0]->study);
     }
