@@ -232,7 +232,7 @@ test('a first file that is too short gets a warning, and the metrics give its si
 test("a blinded reader does not get a hidden version's digest from the lead's cached list", async (context) => {
   const daemon = await start(context);
   const published = await Published.of(daemon, [30, 38]);
-  const { review, post } = published;
+  const { review } = published;
   const { abstracts, fullTexts, reviewer } = published;
   const panel = await Screening.add(
     review,

@@ -336,7 +336,7 @@ test('a newcomer to a reopened study is not called informed, and is unknown only
 
 test('the methods count a vote that was changed after reading a colleague’s, before the study had all its votes', async () => {
   const review = await Review.readyBlinded(daemon);
-  const { admin, path } = review;
+  const { path } = review;
   const study = review.studies[0]!;
   const panel = await Screening.add(review, { agreement: { mode: 'majority', reviewers: 3 } });
   const ada = await review.member('admin', 'reviewer');
