@@ -71,7 +71,9 @@ async function work(untidy: Untidy, lead: Lead) {
     findings: (await read(review, '/checks')).findings
       .map(({ kind, cause }: Schemas['ReviewFinding']) => `${kind} ${cause}`)
       .sort(),
-    owed: (await body(ben.get(`${review.path}/overview`))).todo.map(({ kind, count }) => `${kind} ${count}`),
+    owed: (await body(ben.get(`${review.path}/overview?complete=true`))).todo.map(
+      ({ kind, count }) => `${kind} ${count}`,
+    ),
     maybes: parseRecords(await text('/exports/decisions.csv')).filter((row) => row['unsure'] === 'true').length,
     files,
   };
