@@ -36,6 +36,7 @@ async function finishedReview(questions: Schemas['QuestionInput'][], { withDeath
   await review.addForm({ target: 2 }, questions);
   await body(ada.post(`${review.path}/forms/${review.form}/consensus`, { consensus: true }));
   await review.addStudies(TRIALS.map(({ authors }) => ({ title: `The trial of ${authors}`, authors, year: 2020 })));
+  await body(review.admin.finish(`${review.path}/duplicates/find`, { body: {} }));
   for (const [at, trial] of TRIALS.entries()) {
     await body(ada.post(`${review.path}/studies/${review.studies[at]}/retrieval`, { status: 'retrieved' }));
     await body(screening.decide(ada, review.studies[at]!, 'include'));

@@ -44,6 +44,7 @@ async function finishedReview(verdicts: Verdicts) {
   const settings = { baseVersion: 1, requiresInclude: stage.profile };
   await body(review.admin.finish(`${review.path}/stages/${review.stage}/settings`, { body: settings }));
   await review.addStudies(TITLES.map((title) => ({ title })));
+  await body(review.admin.finish(`${review.path}/duplicates/find`, { body: {} }));
   const [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];
   for (const [at, title] of TITLES.entries()) {
     const study = review.studies[at]!;

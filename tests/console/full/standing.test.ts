@@ -57,6 +57,7 @@ async function finishedReview({ target = 2, withBleeding = false } = {}) {
   await review.addForm({ target }, [...outcomes, funding('Charity', 'State')]);
   await body(ada.post(`${review.path}/forms/${review.form}/consensus`, { consensus: true }));
   await review.addStudies(TRIALS.map(({ authors }) => ({ title: `The trial of ${authors}`, authors, year: 2020 })));
+  await body(review.admin.finish(`${review.path}/duplicates/find`, { body: {} }));
   for (const [at, { deaths, bleeds }] of TRIALS.entries()) {
     const study = review.studies[at]!;
     await body(ada.post(`${review.path}/studies/${study}/retrieval`, { status: 'retrieved' }));
