@@ -123,7 +123,8 @@ arch-check:
 	@tools/arch-check
 
 # What rules without I/O are made of, and the libraries below them that they may call.
-PURE    = $(patsubst %.c,$(O)/%.o,$(filter src/domain/% src/formats/% src/synthesis/domain/% src/synthesis/formats/%,$(LIB_SRCS)))
+PURE    = $(patsubst %.c,$(O)/%.o,$(filter src/domain/% src/formats/% src/synthesis/domain/% src/synthesis/formats/%,$(LIB_SRCS)) \
+                                  $(wildcard src/migrations/readers/*.c src/synthesis/migrations/readers/*.c))
 FRIENDS = $(patsubst %.c,$(O)/%.o,$(filter src/records/%,$(LIB_SRCS))) \
           $(foreach f,arena buffer clock printable rounding sha256 stamp text uuid uuid_map,$(O)/src/base/$f.o)
 

@@ -16,7 +16,7 @@ PRODUCT_SRCS  = $(LIB_SRCS) $(CTL_SRCS) src/main.c src/ctl.c
 LINT_SRCS     = $(PRODUCT_SRCS) $(filter %.c,$(LINT_TESTS))
 LINT_FLAGS    = $(CPPFLAGS) -DEVD_TEST=1 -std=gnu17 $(LIBRARY_CFLAGS)
 LINT_HEADERS  = (include/evidenced|src)/$(subst $() ,,$(addprefix |/,$(notdir $(filter %.h,$(LINT_TESTS)))))
-ANALYZED_SRCS = $(filter src/base/% src/domain/% src/synthesis/domain/% src/records/%,$(LIB_SRCS))
+ANALYZED_SRCS = $(filter src/base/% src/domain/% src/synthesis/domain/% src/records/% src/migrations/readers/% src/synthesis/migrations/readers/%,$(LIB_SRCS))
 
 # $(call tidy,CHECKS TO LEAVE OUT,FLAGS) checks the files on its input. The cache spares those that have not changed.
 tidy = TIDY_HEADERS='$(LINT_HEADERS)' TIDY_VERSION="$$(clang-tidy --version | grep version)" \

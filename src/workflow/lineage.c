@@ -5,9 +5,10 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/tasks.h"
+#include "workflow/gold_link.h"
 
-/* Limits for one study: how many earlier gold snapshots are searched, and how many of those have their answers read. */
-enum { MOST_PUBLICATIONS = 100, MOST_RENAMINGS = 8 };
+/* How many earlier gold snapshots of one study are searched. */
+enum { MOST_PUBLICATIONS = 100 };
 
 static const struct evd_definition *read_definition(struct evd_call *call, evd_uuid id) {
     const struct evd_form_version *version;
@@ -53,26 +54,18 @@ bool evd_gold_comparison_read(struct evd_call *call, const struct evd_gold_snaps
     return true;
 }
 
-/* One gold snapshot with its answers: a link in the chain of a study's publications. */
-struct link {
-    const struct evd_gold_snapshot *snapshot;
-    const struct evd_pin_map *map;
-    struct evd_published_gold gold;
-    evd_stamp arms_named; /* when an arm's name was last written */
-};
-
-static struct link link_of(const struct evd_gold_snapshot *snapshot, const struct evd_answers *stored,
-                           const struct evd_definition *definition, struct evd_arena *arena) {
+struct evd_gold_link evd_gold_link_of(const struct evd_gold_snapshot *snapshot, const struct evd_answers *stored,
+                                      const struct evd_definition *definition, struct evd_arena *arena) {
     struct evd_answer *answers = EVD_NEW_ARRAY(arena, struct evd_answer, stored->pins.count);
     int64_t *written_ms = EVD_NEW_ARRAY(arena, int64_t, stored->pins.count);
-    struct link link = {.snapshot = snapshot,
-                        .map = stored->map,
-                        .gold = {.definition = definition,
-                                 .answers = answers,
-                                 .written_ms = written_ms,
-                                 .count = stored->pins.count,
-                                 .published_ms = snapshot->published_at,
-                                 .is_old = !snapshot->has_instances}};
+    struct evd_gold_link link = {.snapshot = snapshot,
+                                 .map = stored->map,
+                                 .gold = {.definition = definition,
+                                          .answers = answers,
+                                          .written_ms = written_ms,
+                                          .count = stored->pins.count,
+                                          .published_ms = snapshot->published_at,
+                                          .is_old = !snapshot->has_instances}};
     for (size_t i = 0; i < stored->pins.count; i++) {
         const struct evd_annotation_revision *from = stored->revisions[i];
         answers[i] = (struct evd_answer){.question = from->question,
@@ -87,23 +80,19 @@ static struct link link_of(const struct evd_gold_snapshot *snapshot, const struc
     return link;
 }
 
-/* Reads a snapshot's answers and form version. False if any are missing or damaged. */
-static bool read_link(struct evd_call *call, const struct evd_gold_snapshot *snapshot, struct link *ret_link) {
+bool evd_gold_link_read(struct evd_call *call, const struct evd_gold_snapshot *snapshot,
+                        struct evd_gold_link *ret_link) {
     struct evd_answers answers = {0};
     EVD_WANT(call, PIN_MAP, snapshot->base.id, &answers.map);
     const struct evd_definition *definition = definition_of(call, snapshot);
     evd_answers_read(call, &answers);
     if (definition == NULL || answers.map == NULL || !evd_answers_are_whole(&answers)) return false;
-    *ret_link = link_of(snapshot, &answers, definition, evd_call_arena(call));
+    *ret_link = evd_gold_link_of(snapshot, &answers, definition, evd_call_arena(call));
     return true;
 }
 
-/*
- * Going back from `snapshot` (may be NULL), finds the first that has answers, and that either stores its instances or
- * is older than `before`.
- */
-static const struct evd_gold_snapshot *find_earlier(struct evd_call *call, const struct evd_gold_snapshot *snapshot,
-                                                    evd_stamp before) {
+const struct evd_gold_snapshot *evd_gold_find_earlier(struct evd_call *call, const struct evd_gold_snapshot *snapshot,
+                                                      evd_stamp before) {
     for (size_t step = 0; snapshot != NULL && step < MOST_PUBLICATIONS; step++) {
         if (snapshot->pin_count > 0 && (snapshot->has_instances || snapshot->base.stamp < before)) return snapshot;
         EVD_WANT(call, GOLD_SNAPSHOT, snapshot->previous, &snapshot);
@@ -112,42 +101,11 @@ static const struct evd_gold_snapshot *find_earlier(struct evd_call *call, const
     return NULL;
 }
 
-static struct evd_lineage lineage_of(struct evd_call *call, struct link last, bool is_exact) {
-    struct evd_arena *arena = evd_call_arena(call);
-    struct link chain[MOST_RENAMINGS + 1] = {last};
-    size_t count = 1;
-    while (count <= MOST_RENAMINGS && chain[count - 1].gold.is_old) {
-        const struct evd_gold_snapshot *earlier;
-        EVD_WANT(call, GOLD_SNAPSHOT, chain[count - 1].snapshot->previous, &earlier);
-        evd_reader_fetch(call);
-        earlier = find_earlier(call, earlier, chain[count - 1].arms_named);
-        if (earlier == NULL || !read_link(call, earlier, &chain[count])) break;
-        count++;
-    }
-    is_exact |= count > 1;
-    struct evd_lineage lineage = {0};
-    while (count > 0) {
-        struct link *link = &chain[--count];
-        struct evd_comparison comparison;
-        link->gold.needs_results = is_exact;
-        if (link->gold.is_old && is_exact && evd_gold_comparison_read(call, link->snapshot, &comparison))
-            link->gold.comparison = &comparison;
-        lineage = link->gold.is_old ? evd_lineage_next(&link->gold, &lineage, arena)
-                                    : evd_lineage_stored(&link->gold, link->map, arena);
-        link->gold.comparison = NULL;
-    }
-    return lineage;
-}
-
-struct evd_lineage evd_old_lineage_read(struct evd_call *call, const struct evd_gold_snapshot *gold,
-                                        const struct evd_answers *answers, const struct evd_definition *definition,
-                                        bool is_exact) {
-    return lineage_of(call, link_of(gold, answers, definition, evd_call_arena(call)), is_exact);
-}
-
 struct evd_lineage evd_lineage_read(struct evd_call *call, const struct evd_gold_snapshot *latest) {
-    const struct evd_gold_snapshot *published = find_earlier(call, latest, UINT64_MAX);
-    struct link link;
-    return published != NULL && read_link(call, published, &link) ? lineage_of(call, link, true)
-                                                                  : ((struct evd_lineage){0});
+    const struct evd_gold_snapshot *published = evd_gold_find_earlier(call, latest, UINT64_MAX);
+    struct evd_gold_link link;
+    if (published == NULL || !evd_gold_link_read(call, published, &link)) return (struct evd_lineage){0};
+    if (link.gold.is_old) return evd_old_lineage_infer(call, link, true);
+    link.gold.needs_results = true;
+    return evd_lineage_stored(&link.gold, link.map, evd_call_arena(call));
 }

@@ -20,30 +20,7 @@ void evd_study_rows_init(struct evd_study_rows *rows, struct evd_call *call, siz
 static void want_former_fingerprints(struct evd_call *call, struct evd_incoming_row *row,
                                      const struct evd_source_record *source) {
     evd_uuid *ids = row->keys.former_fingerprints;
-    struct evd_study study = {.year = 0};
-    evd_study_set_fields(&study, row->citation.record, EVD_FIELDS_ALL);
-    if (source->revised_fields & EVD_FIELDS_DOI) {
-        struct evd_study_row plain = *row->citation.record;
-        plain.doi = (struct evd_text){0};
-        ids[EVD_WITHOUT_DOI_READING] = evd_study_row_fingerprint(&plain, call->ids.project, EVD_FIELDS_ALL);
-        ids[EVD_WITHOUT_DOI_VARIANT] = evd_fingerprint_variant(ids[EVD_WITHOUT_DOI_READING], source->digest);
-    }
-    if (source->revised_fields != 0) {
-        struct evd_study_row unrevised = {.title = source->unrevised_title,
-                                          .pdf_relative_path = source->unrevised_path};
-        evd_study_set_fields(&study, &unrevised, (unsigned)source->revised_fields);
-        unrevised = evd_study_row_of(&study);
-        ids[EVD_UNREVISED_READING] = evd_study_row_fingerprint(&unrevised, call->ids.project, EVD_FIELDS_ALL);
-        ids[EVD_UNREVISED_VARIANT] = evd_fingerprint_variant(ids[EVD_UNREVISED_READING], source->digest);
-    }
-    if (evd_is_registry_number(study.custom_id)) study.custom_id = (struct evd_text){0};
-    if (source->former != NULL) evd_study_set_fields(&study, source->former, evd_study_row_fields(source->former));
-    const struct evd_study_row former = evd_study_row_of(&study);
-    if (evd_study_row_equal_fields(&former, row->citation.record) != EVD_FIELDS_ALL)
-        ids[EVD_FORMER_READING] = evd_study_row_fingerprint(&former, call->ids.project, EVD_FIELDS_ALL);
-    if (evd_study_row_fields(&former) & EVD_FIELDS_DETAILS)
-        ids[EVD_FORMER_FIELDS] =
-            evd_study_row_fingerprint(&former, call->ids.project, EVD_FIELDS_ALL & ~EVD_FIELDS_DETAILS);
+    evd_former_fingerprints(row->citation.record, source, call->ids.project, ids);
     for (size_t i = 0; i < EVD_FORMER_FINGERPRINTS; i++)
         EVD_WANT(call, STUDY_FINGERPRINT, ids[i], &row->former[i].record);
 }

@@ -56,15 +56,8 @@ bool evd_operation_may_show_work(const struct evd_call *call, const struct evd_o
 struct evd_outcome evd_hidden_votes_refusal(void);
 
 /**
- * Before 0.6.0, a session version was classed as independent by its author's current roles, ignoring earlier ones.
- * Returns the stamp from which an earlier role may have shown this version's author a colleague's answers, or
- * UINT64_MAX if none can have.
- */
-evd_stamp evd_untracked_access_read(struct evd_call *call, const struct evd_form_session_version *version);
-
-/**
- * Was the vote independent of colleagues' votes, informed by them, or is that unknown? Also works for votes from before
- * 0.6.0, which stored no class. `colleague_since` is the stamp of the first vote by anybody else, or 0.
+ * Was the vote independent of colleagues' votes, informed by them, or is that unknown? Also works for votes that
+ * store no class. `colleague_since` is the stamp of the first vote by anybody else, or 0.
  */
 enum evd_exposure_class evd_vote_class_read(struct evd_call *call, const struct evd_decision *vote,
                                             evd_stamp colleague_since);

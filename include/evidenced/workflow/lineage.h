@@ -16,17 +16,6 @@ bool evd_gold_comparison_read(struct evd_call *call, const struct evd_gold_snaps
                               struct evd_comparison *ret_comparison);
 
 /**
- * Infer the lineage of gold that 0.7.0 or earlier published, which stored none. Its typed names have no outcome ids
- * yet: call evd_lineage_identify.
- *
- * With `is_exact`, it reads the reviewers' answers to find out who typed each name, and when. Otherwise it reads them
- * only if an arm may have been renamed.
- */
-struct evd_lineage evd_old_lineage_read(struct evd_call *call, const struct evd_gold_snapshot *gold,
-                                        const struct evd_answers *answers, const struct evd_definition *definition,
-                                        bool is_exact);
-
-/**
  * The lineage of the newest gold with answers, going back from `latest`, which may be a retraction. Empty if there is
  * none, or `latest` is NULL.
  */

@@ -7,6 +7,7 @@
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/sessions/session.h"
+#include "evidenced/migrations/readers/workflow/untracked_exposure.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/independence.h"

@@ -1,6 +1,6 @@
 #include "evidenced/domain/overview/checklist.h"
 
-#include "evidenced/domain/overview/old_finding_ids.h"
+#include "evidenced/migrations/readers/old_finding_ids.h"
 #include "evidenced/records/keys.h"
 
 #include <assert.h>

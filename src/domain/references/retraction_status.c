@@ -1,9 +1,9 @@
 #include "evidenced/domain/references/retraction_status.h"
 
-#include "evidenced/base/array.h"
 #include "evidenced/domain/references/listed_study.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/study_fields.h"
+#include "evidenced/migrations/readers/retraction_dates.h"
 #include "evidenced/records/list.h"
 
 #include <assert.h>
@@ -13,17 +13,6 @@ struct evd_retraction_kind evd_retraction_kind_of(const struct evd_study *study)
     return kind != NULL && evd_text_equal(kind->mark, study->retraction) ? *kind : (struct evd_retraction_kind){0};
 }
 
-/* For a time after the last of the study's former statuses. */
-static struct evd_retraction_status status_of_fields(const struct evd_study *study, int64_t then_ms) {
-    const struct evd_study earlier = evd_study_extended_by(study, then_ms);
-    const bool is_retracted =
-        study->retracted_at <= then_ms && evd_study_is_retracted(study->retracted_at != 0 ? study : &earlier);
-    return (struct evd_retraction_status){.is_retracted = is_retracted,
-                                          .is_replaced = is_retracted && evd_retraction_kind_of(study).is_replaced,
-                                          .has_concern = earlier.concern.size_bytes > 0,
-                                          .match = is_retracted ? NULL : study->retraction_match};
-}
-
 struct evd_retraction_status evd_retraction_status_at(const struct evd_study *study, int64_t then_ms) {
     for (size_t i = 0; i < study->former_retractions.count; i++) {
         struct evd_retraction_status status = study->former_retractions.items[i];
@@ -31,7 +20,7 @@ struct evd_retraction_status evd_retraction_status_at(const struct evd_study *st
         status.until = 0;
         return status;
     }
-    return status_of_fields(study, then_ms);
+    return evd_retraction_status_of_fields(study, then_ms);
 }
 
 static bool are_equal(struct evd_retraction_status a, struct evd_retraction_status b) {
@@ -57,22 +46,15 @@ static void keep(struct evd_study *study, struct evd_retraction_status status, i
     EVD_LIST_PUT(arena, study->former_retractions, NULL, &status);
 }
 
-/* The first time in between at which an earlier release may have marked the study, or else `end_ms`. */
-static int64_t next_dated_change(const struct evd_study *study, int64_t after_ms, int64_t end_ms) {
-    const int64_t times[] = {study->retracted_at, study->extended_at, study->described_at};
-    for (size_t i = 0; i < EVD_COUNT_OF(times); i++)
-        if (times[i] > after_ms && times[i] < end_ms) end_ms = times[i];
-    return end_ms;
-}
-
 /* The times of an earlier release say nothing once the fields that they date have changed. */
 static void keep_dated_changes(struct evd_study *study, const struct evd_study *before, int64_t now_ms,
                                struct evd_arena *arena) {
-    for (int64_t at = next_dated_change(before, 0, now_ms); at < now_ms; at = next_dated_change(before, at, now_ms)) {
+    for (int64_t at = evd_retraction_next_dated_change(before, 0, now_ms); at < now_ms;
+         at = evd_retraction_next_dated_change(before, at, now_ms)) {
         const size_t count = study->former_retractions.count;
-        const struct evd_retraction_status status = status_of_fields(before, at - 1);
+        const struct evd_retraction_status status = evd_retraction_status_of_fields(before, at - 1);
         if (count > 0 && study->former_retractions.items[count - 1].until >= at) continue;
-        if (!are_equal(status, status_of_fields(before, at))) keep(study, status, at, arena);
+        if (!are_equal(status, evd_retraction_status_of_fields(before, at))) keep(study, status, at, arena);
     }
 }
 
@@ -89,8 +71,8 @@ void evd_study_note_retraction(struct evd_study *study, const struct evd_study *
     const int64_t now_ms = evd_stamp_ms(stamp);
     assert(stamp != 0); /* it is set before derive */
     note_confirmation(study, before->retraction_match, arena);
-    const struct evd_retraction_status was = status_of_fields(before, INT64_MAX),
-                                       is = status_of_fields(study, INT64_MAX);
+    const struct evd_retraction_status was = evd_retraction_status_of_fields(before, INT64_MAX),
+                                       is = evd_retraction_status_of_fields(study, INT64_MAX);
     if (are_equal(was, is)) return;
     keep_dated_changes(study, before, now_ms, arena);
     keep(study, was, now_ms, arena);

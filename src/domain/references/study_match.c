@@ -1,23 +1,13 @@
 #include "evidenced/domain/references/study_match.h"
 
+#include "domain/references/match_candidate.h"
 #include "evidenced/base/bits.h"
 #include "evidenced/domain/studies/study.h"
-
-struct candidate {
-    struct evd_identity_holder keys;
-    bool is_stored;
-};
 
 /* Newest first. */
 struct holder {
     struct candidate *study;
     const struct holder *next;
-};
-
-struct repeat {
-    struct candidate *study;
-    int64_t digest;
-    bool is_legacy, is_export;
 };
 
 void evd_matcher_init(struct evd_matcher *matcher, struct evd_arena *arena, size_t record_count, bool merges) {
@@ -214,20 +204,6 @@ static void search_identifier(struct search *search, const struct evd_matcher *m
                              count > 0 || field == EVD_FIELDS_CUSTOM_ID);
 }
 
-/* The study that an earlier release made of the record, unless it has since got a value that the release left out. */
-static struct candidate *find_former_repeat(const struct evd_matcher *matcher, const struct evd_match_record *record) {
-    for (size_t i = EVD_UNREVISED_READING; i < EVD_FORMER_FINGERPRINTS; i++) {
-        const struct repeat *same = evd_uuid_map_get(&matcher->repeats, record->former_fingerprints[i]);
-        if (same != NULL && same->digest == record->digest) return same->study;
-    }
-    unsigned omitted = record->holder.fields & EVD_FIELDS_CUSTOM_ID;
-    const struct repeat *old = evd_uuid_map_get(&matcher->repeats, record->former_fingerprints[EVD_FORMER_READING]);
-    if (old != NULL && old->digest == 0 && !(old->study->keys.fields & omitted)) return old->study;
-    old = evd_uuid_map_get(&matcher->repeats, record->former_fingerprints[EVD_FORMER_FIELDS]);
-    return old != NULL && old->is_legacy && !(old->study->keys.fields & (omitted | EVD_FIELDS_DETAILS)) ? old->study
-                                                                                                        : NULL;
-}
-
 static bool is_continued(struct evd_text title, struct evd_text longer) {
     return longer.size_bytes > title.size_bytes && evd_text_starts_with(longer, title);
 }
@@ -239,7 +215,7 @@ static void search_repeat(struct search *search, const struct evd_matcher *match
     if (variant != NULL) {
         search->best = variant->study;
     } else if (first == NULL) {
-        search->best = find_former_repeat(matcher, record);
+        search->best = evd_matcher_find_former_repeat(matcher, record);
         search->lacks_subtitle =
             search->best != NULL && is_continued(search->best->keys.title_key, record->holder.title_key);
     } else if (first->digest == record->digest || first->digest == 0 || record->digest == 0) {

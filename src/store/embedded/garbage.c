@@ -9,7 +9,7 @@
 
 enum { LARGE_RECORD_BYTES = 128 * EVD_KIB };
 
-static const char prefix[] = "garbage/", backfilled_key[] = "erasures-marked";
+static const char prefix[] = "garbage/";
 
 struct marker_key {
     uint8_t prefix[sizeof prefix - 1], kind, record[EVD_RECORD_KEY_BYTES], sequence[sizeof(uint64_t)];
@@ -29,8 +29,7 @@ static void put(rocksdb_writebatch_t *batch, enum evd_garbage_kind kind, const s
     rocksdb_writebatch_put(batch, (const char *)&key, sizeof key, (const char *)&value, sizeof value);
 }
 
-/* Writes and frees the batch. After a failed write or compaction RocksDB refuses all writes until it is reopened. */
-static bool write_batch(struct evd_embedded *store, rocksdb_writebatch_t *batch) {
+bool evd_garbage_write(struct evd_embedded *store, rocksdb_writebatch_t *batch) {
     char *error = NULL;
     bool may_write = !evd_gate_is_poisoned(&store->gate) && evd_space_admits_in_reserve(&store->space, 0);
     if (may_write) rocksdb_write(store->database.base, store->options.write, batch, &error);
@@ -76,48 +75,13 @@ unsigned evd_garbage_stage(const struct evd_embedded *store, const struct evd_wr
     return kinds;
 }
 
-/* Destroys the iterator. Returns false if it met an error. */
-static bool finish(rocksdb_iterator_t *at) {
+bool evd_garbage_end_scan(rocksdb_iterator_t *at) {
     char *error = NULL;
     rocksdb_iter_get_error(at, &error);
     rocksdb_iter_destroy(at);
     if (error == NULL) return true;
     rocksdb_free(error);
     return false;
-}
-
-/* Writes markers for old erasures, by treating each record outside projects as newly inserted. */
-static bool mark_earlier_erasures(struct evd_embedded *store, const rocksdb_readoptions_t *options) {
-    rocksdb_writebatch_t *batch = rocksdb_writebatch_create();
-    rocksdb_iterator_t *at =
-        rocksdb_create_iterator_cf(store->database.base, options, store->database.families[EVD_FAMILY_RECORDS]);
-    for (rocksdb_iter_seek_to_first(at); rocksdb_iter_valid(at); rocksdb_iter_next(at)) {
-        struct evd_write write = {.kind = EVD_INSERT};
-        size_t key_bytes = 0, value_bytes = 0;
-        const char *key = rocksdb_iter_key(at, &key_bytes), *value = rocksdb_iter_value(at, &value_bytes);
-        if (!evd_record_key_decode((const uint8_t *)key, key_bytes, &write.key)) continue;
-        if (!evd_uuid_is_nil(write.key.project)) break;
-        if (evd_document_image((const uint8_t *)value, value_bytes, &write.after))
-            (void)evd_garbage_stage(store, &write, 1, batch);
-    }
-    rocksdb_writebatch_put(batch, backfilled_key, sizeof backfilled_key - 1, "1", 1);
-    if (finish(at)) return write_batch(store, batch);
-    rocksdb_writebatch_destroy(batch);
-    return false;
-}
-
-bool evd_garbage_backfill(struct evd_embedded *store) {
-    size_t size_bytes = 0;
-    char *error = NULL;
-    if (store->base.catalogue->erases == NULL) return true;
-    rocksdb_readoptions_t *options = evd_read_options_new();
-    char *found =
-        rocksdb_get(store->database.base, options, backfilled_key, sizeof backfilled_key - 1, &size_bytes, &error);
-    bool is_done = found != NULL || (error == NULL && mark_earlier_erasures(store, options));
-    rocksdb_free(found);
-    rocksdb_free(error);
-    rocksdb_readoptions_destroy(options);
-    return is_done;
 }
 
 /* Decodes the marker at the iterator. False once it has passed the markers of `first`'s kind. */
@@ -148,7 +112,7 @@ bool evd_garbage_list(const struct evd_embedded *store, enum evd_garbage_kind ki
     for (rocksdb_iter_seek(at, (const char *)&first, sizeof first);
          markers != NULL && filled <= count && read_marker(at, &first, &markers[filled]); rocksdb_iter_next(at))
         filled++;
-    bool is_read = finish(at) && markers != NULL && filled == count;
+    bool is_read = evd_garbage_end_scan(at) && markers != NULL && filled == count;
     rocksdb_readoptions_destroy(options);
     if (!is_read) {
         free(markers);
@@ -166,11 +130,11 @@ bool evd_garbage_forget(struct evd_embedded *store, enum evd_garbage_kind kind, 
         const struct marker_key key = key_of(kind, &markers[i]);
         rocksdb_writebatch_delete(batch, (const char *)&key, sizeof key);
     }
-    return write_batch(store, batch);
+    return evd_garbage_write(store, batch);
 }
 
 bool evd_garbage_touch(struct evd_embedded *store, enum evd_garbage_kind kind, const struct evd_garbage *marker) {
     rocksdb_writebatch_t *batch = rocksdb_writebatch_create();
     put(batch, kind, marker);
-    return write_batch(store, batch);
+    return evd_garbage_write(store, batch);
 }

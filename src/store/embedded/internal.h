@@ -18,13 +18,14 @@
  *   space.c      refuses commits when the disk is nearly full
  *   files.c      the bytes of full texts, outside RocksDB (read files.h first)
  *   collect.c    deletes the files that no record names
- *   migrate.c    moves the full texts of format 4 into files
  *   reclaim.c    the thread that collects files, and compacts what was deleted (read reclaim.h first)
  *   tombstones.c notices scans that tombstones slow down
  *   backup.c     a copy of an open store, or of a closed one
  *   check.c      reads copies and the open store from the disk (read check.h first)
  *   directory.c  paths, syncing and deleting directories
  *   restore.c    restores such a copy, also a damaged one
+ *
+ * The steps that convert an earlier layout are in src/migrations/store/.
  */
 #ifndef EVIDENCED_STORE_EMBEDDED_INTERNAL_H
 #define EVIDENCED_STORE_EMBEDDED_INTERNAL_H

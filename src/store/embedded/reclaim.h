@@ -26,6 +26,10 @@ struct evd_garbage {
 /** Adds the markers for these writes to their batch. Returns their kinds. */
 unsigned evd_garbage_stage(const struct evd_embedded *store, const struct evd_write *writes, size_t count,
                            rocksdb_writebatch_t *batch);
+/** Writes and frees the batch. After a failed write or compaction RocksDB refuses all writes until it is reopened. */
+bool evd_garbage_write(struct evd_embedded *store, rocksdb_writebatch_t *batch);
+/** Destroys the iterator. Returns false if it met an error. */
+bool evd_garbage_end_scan(rocksdb_iterator_t *at);
 /** Adds markers for erasures that predate markers, once for each store. Returns false on failure. */
 bool evd_garbage_backfill(struct evd_embedded *store);
 /** The markers of one kind in key order; the caller frees them. False: they cannot be read. */

@@ -7,13 +7,7 @@
 /** The kind of the study's present `retraction`. All false unless the server's list or a confirmed match gave it. */
 struct evd_retraction_kind evd_retraction_kind_of(const struct evd_study *study);
 
-/**
- * The status at that time, without `until`. Borrows the match.
- *
- * Releases before 0.7.0 kept no history, so a mark that they cleared never counts. One that they set counts from
- * `retracted_at`. Without that, it counts from when an import or merge first filled in such a field, or else from the
- * study's creation.
- */
+/** The status at that time, without `until`. Borrows the match. */
 struct evd_retraction_status evd_retraction_status_at(const struct evd_study *study, int64_t then_ms);
 
 /**

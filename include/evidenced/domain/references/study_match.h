@@ -17,6 +17,7 @@
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/error_codes.h"
 #include "evidenced/domain/references/identity_holder.h"
+#include "evidenced/migrations/readers/old_references.h"
 
 struct evd_matcher {
     struct evd_uuid_map holders;   /* by identity */
@@ -25,17 +26,6 @@ struct evd_matcher {
     struct evd_uuid_map stored;    /* by study */
     struct evd_uuid_map primaries; /* by alias: the id of a study that it is merged into */
     bool merges; /* a file import: matches fill in their study, and records without identifiers match by fingerprint */
-};
-
-/* Fingerprints under which earlier releases stored a record. */
-enum {
-    EVD_FORMER_READING,    /* without a registry number, and with the source's former fields */
-    EVD_FORMER_FIELDS,     /* also without EVD_FIELDS_DETAILS */
-    EVD_UNREVISED_READING, /* as release 0.3.0 read it */
-    EVD_UNREVISED_VARIANT,
-    EVD_WITHOUT_DOI_READING, /* as release 0.4.0 read it */
-    EVD_WITHOUT_DOI_VARIANT,
-    EVD_FORMER_FINGERPRINTS
 };
 
 struct evd_match_record {

@@ -4,10 +4,10 @@
  */
 #include "commands/support.h"
 #include "evidenced/domain/overview/checklist.h"
+#include "evidenced/migrations/readers/workflow/dismissals.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/domain/checks/acceptance.h"
 #include "evidenced/workflow/definition.h"
-#include "evidenced/workflow/dismissals.h"
 
 #include <assert.h>
 

@@ -1,6 +1,6 @@
 #include "evidenced/synthesis/domain/checks/ratings.h"
 
-#include "evidenced/domain/overview/old_finding_ids.h"
+#include "evidenced/migrations/readers/old_finding_ids.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 
 static struct evd_text heading_of(const struct evd_grade_row_view *row, struct evd_text title,

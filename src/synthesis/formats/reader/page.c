@@ -1,7 +1,7 @@
 /* The frame of the reader's page: its head, notices, contents and the order of its parts. */
 #include "evidenced/synthesis/domain/manuscript/page_notices.h"
-#include "evidenced/synthesis/domain/versions/release_errors.h"
 #include "evidenced/synthesis/domain/wording/dates.h"
+#include "evidenced/synthesis/migrations/readers/release_errors.h"
 #include "synthesis/formats/reader/writer.h"
 
 #include <assert.h>

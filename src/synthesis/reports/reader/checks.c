@@ -3,11 +3,11 @@
 
 #include "evidenced/domain/references/duplicate.h"
 #include "evidenced/domain/stages/summary.h"
+#include "evidenced/migrations/readers/workflow/dismissals.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/checks/analyses.h"
 #include "evidenced/synthesis/domain/checks/project.h"
 #include "evidenced/synthesis/domain/checks/ratings.h"
-#include "evidenced/workflow/dismissals.h"
 #include "evidenced/workflow/doubtful_merges.h"
 #include "evidenced/workflow/duplicate_search.h"
 #include "evidenced/workflow/memberships.h"

@@ -1,10 +1,10 @@
 /* A batch of a form's studies with their gold, usually in three store calls. */
 #include "evidenced/domain/references/field_history.h"
+#include "evidenced/migrations/readers/workflow/old_lineage.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/results/replaced.h"
 #include "evidenced/workflow/gold_standing.h"
 #include "evidenced/workflow/history.h"
-#include "evidenced/workflow/lineage.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/revisions.h"
 #include "export/answers/export.h"

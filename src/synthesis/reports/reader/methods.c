@@ -8,6 +8,7 @@
 #include "evidenced/domain/studies/external.h"
 #include "evidenced/domain/studies/origin.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/migrations/readers/workflow/untracked_exposure.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/wording/dates.h"

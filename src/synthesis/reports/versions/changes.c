@@ -12,6 +12,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/versions/conclusions.h"
 #include "evidenced/synthesis/formats/figures/steps_svg.h"
+#include "evidenced/synthesis/migrations/readers/old_conclusions.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/synthesis/reports/stored/protocol.h"
 #include "evidenced/synthesis/reports/stored/version_view.h"

@@ -7,6 +7,7 @@
 #include "evidenced/domain/references/retraction_status.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/migrations/readers/workflow/dismissals.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/checks/acceptance.h"
@@ -14,7 +15,6 @@
 #include "evidenced/synthesis/formats/references/citation.h"
 #include "evidenced/synthesis/reports/versions/version.h"
 #include "evidenced/workflow/batch.h"
-#include "evidenced/workflow/dismissals.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/merge.h"
 

@@ -16,13 +16,9 @@ struct evd_grade_conclusion *evd_row_conclusion(const struct evd_grade_row_view 
                                                 const struct evd_grade_row *stored, const struct evd_evidence *evidence,
                                                 struct evd_arena *arena);
 
-/** Releases before 0.7.0 stored only the certainty of a rated row, and 0.7.0 worded its sentences otherwise. */
-bool evd_summary_lacks_conclusions(const struct evd_version_summary *stored);
-
-/** Give such rows their stored certainty, with the direction and size of `recomputed`, or its words. Borrows from it.
- */
-void evd_summary_add_conclusions(struct evd_version_summary *stored, const struct evd_version_summary *recomputed,
-                                 struct evd_arena *arena);
+/** The summary's rating of the same table and row as `like`, or NULL. */
+const struct evd_version_rating *evd_summary_find_rating(const struct evd_version_summary *summary,
+                                                         const struct evd_version_rating *like);
 
 /**
  * Set the conclusions and ratings of `changes`, whose `from` is set. A part that is unknown at either time does not

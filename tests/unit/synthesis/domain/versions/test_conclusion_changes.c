@@ -2,6 +2,7 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/versions/conclusions.h"
+#include "evidenced/synthesis/migrations/readers/old_conclusions.h"
 
 static struct evd_arena arena = {.cap_bytes = EVD_MIB};
 

@@ -8,8 +8,8 @@
  * Those releases also grouped the cases that read the same. Records nearly always give the same groups. Where they
  * divide one, its old id still dismisses each part.
  */
-#ifndef EVIDENCED_DOMAIN_OVERVIEW_OLD_FINDING_IDS_H
-#define EVIDENCED_DOMAIN_OVERVIEW_OLD_FINDING_IDS_H
+#ifndef EVIDENCED_MIGRATIONS_READERS_OLD_FINDING_IDS_H
+#define EVIDENCED_MIGRATIONS_READERS_OLD_FINDING_IDS_H
 
 #include "evidenced/domain/overview/checklist.h"
 

@@ -1,4 +1,8 @@
-/* Stores the right outcome where 0.2.0 left a tie Pending, or voided an adjudication when the mode changed. */
+/*
+ * Stores the right outcome where a tie was left Pending, or an adjudication was voided when the mode changed.
+ *
+ * Needed for outcomes that release 0.2.0 stored.
+ */
 #include "commands/support.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/claim.h"

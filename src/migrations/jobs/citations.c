@@ -2,6 +2,8 @@
  * Gives each study of the first release the citation that added it, made from its current fields, and a fingerprint
  * when it has no identifier. A DOI that a release stored damaged gets a secondary identity in its normal form. Studies
  * are not changed.
+ *
+ * Needed for studies of releases up to 0.2.0.
  */
 #include "commands/support.h"
 #include "evidenced/runtime/job.h"

@@ -6,8 +6,8 @@
  * record under the key only leads there. A dismissal of an earlier release has no such record, and holds while the old
  * id stays the same.
  */
-#ifndef EVIDENCED_WORKFLOW_DISMISSALS_H
-#define EVIDENCED_WORKFLOW_DISMISSALS_H
+#ifndef EVIDENCED_MIGRATIONS_READERS_WORKFLOW_DISMISSALS_H
+#define EVIDENCED_MIGRATIONS_READERS_WORKFLOW_DISMISSALS_H
 
 #include "evidenced/domain/overview/checklist.h"
 

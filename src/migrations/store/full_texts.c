@@ -1,8 +1,10 @@
 /*
  * Format 4 kept the bytes of chunks in a column family. Each content becomes a file, and then its chunks enter the
  * records in one batch. The family is dropped last, so an interrupted run is repeated and skips what it finished.
+ *
+ * Needed for stores of releases up to 0.3.0.
  */
-#include "files.h"
+#include "store/embedded/files.h"
 
 #include "evidenced/base/crash.h"
 

@@ -1,4 +1,5 @@
-#include "evidenced/workflow/dismissals.h"
+/* Needed for dismissals of releases up to 0.9.0. */
+#include "evidenced/migrations/readers/workflow/dismissals.h"
 
 #include "evidenced/runtime/call.h"
 #include "evidenced/runtime/reader.h"

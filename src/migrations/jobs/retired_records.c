@@ -1,4 +1,8 @@
-/* Deletes the search and listing records of earlier releases. */
+/*
+ * Deletes the search and listing records, which the index of studies has replaced.
+ *
+ * Needed for stores of releases up to 0.3.0.
+ */
 #include "commands/support.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/pacing.h"

@@ -1,6 +1,6 @@
 /* Errors of earlier releases that a saved version keeps, because its bytes never change. Pure. */
-#ifndef EVIDENCED_SYNTHESIS_DOMAIN_VERSIONS_RELEASE_ERRORS_H
-#define EVIDENCED_SYNTHESIS_DOMAIN_VERSIONS_RELEASE_ERRORS_H
+#ifndef EVIDENCED_SYNTHESIS_MIGRATIONS_READERS_RELEASE_ERRORS_H
+#define EVIDENCED_SYNTHESIS_MIGRATIONS_READERS_RELEASE_ERRORS_H
 
 #include "evidenced/synthesis/domain/versions/views.h"
 

@@ -1,4 +1,5 @@
-#include "evidenced/domain/overview/old_finding_ids.h"
+/* Needed for dismissals of releases up to 0.8.0. */
+#include "evidenced/migrations/readers/old_finding_ids.h"
 
 #include "evidenced/records/keys.h"
 

@@ -1,4 +1,5 @@
-#include "evidenced/synthesis/domain/versions/release_errors.h"
+/* Needed for versions that release 0.6.0 saved. */
+#include "evidenced/synthesis/migrations/readers/release_errors.h"
 
 bool evd_version_may_reverse_hazards(const struct evd_version_content *content) {
     if (content->is_recomputed || !evd_text_equal(content->software_version, EVD_TEXT("0.6.0"))) return false;
