@@ -54,6 +54,7 @@
 #include "evidenced/domain/forms/result_name.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "migrations/readers/old_names.h"
 
 #include <assert.h>
 

@@ -6,6 +6,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "migrations/readers/old_names.h"
 
 enum { MOST_ARM_LABELS = 20 };
 
@@ -221,12 +222,6 @@ static int64_t named_ms_of(int64_t typed_ms, int64_t seen_seq, const struct evd_
     return replaced_ms < typed_ms ? replaced_ms : typed_ms;
 }
 
-/* An outcome that was added under the name joins it where gold is read, unless a person has grouped the name. */
-static const struct evd_glossary_entry *old_meaning(struct evd_word word) {
-    const struct evd_glossary_entry *holder = evd_word_old_holder(word);
-    return holder != NULL || evd_word_added(word) != NULL ? holder : evd_word_former_holder(word);
-}
-
 static struct evd_title_word meaning_of(struct evd_word word, struct evd_text name, bool is_title,
                                         evd_word_reader *reader, struct evd_arena *arena) {
     return is_title ? evd_title_word_of(word, name, reader, arena) : ((struct evd_title_word){reader(word), name});
@@ -235,7 +230,7 @@ static struct evd_title_word meaning_of(struct evd_word word, struct evd_text na
 static void identify_in(struct evd_gold_instance *instance, const struct evd_instance_facts *facts,
                         const struct evd_glossary *glossary, const struct evd_glossary_form *form, bool is_title,
                         struct evd_arena *arena) {
-    evd_word_reader *reader = facts->is_old ? old_meaning : evd_word_holder;
+    evd_word_reader *reader = facts->is_old ? evd_word_old_meaning : evd_word_holder;
     struct evd_word word = {.glossary = glossary,
                             .scope = evd_outcome_scope(form->id),
                             .key = evd_name_key(instance->name, arena),

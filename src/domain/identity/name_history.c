@@ -8,12 +8,11 @@ static const struct evd_label_span *in_scope(struct evd_word word, const struct 
     return span;
 }
 
-/* The spans of the word, the newest first. */
-static const struct evd_label_span *newest(struct evd_word word) {
+const struct evd_label_span *evd_word_newest_span(struct evd_word word) {
     return word.glossary->entries == NULL ? NULL : in_scope(word, evd_uuid_map_get(&word.glossary->by_name, word.key));
 }
 
-static const struct evd_label_span *older(struct evd_word word, const struct evd_label_span *span) {
+const struct evd_label_span *evd_word_older_span(struct evd_word word, const struct evd_label_span *span) {
     return in_scope(word, span->namesake);
 }
 
@@ -22,56 +21,25 @@ static const struct evd_glossary_entry *main_of(const struct evd_label_span *spa
 }
 
 const struct evd_glossary_entry *evd_word_holder(struct evd_word word) {
-    const struct evd_label_span *span = newest(word);
+    const struct evd_label_span *span = evd_word_newest_span(word);
     while (span != NULL && (span->from_ms >= word.at_ms || span->until_ms < word.at_ms))
-        span = older(word, span);
+        span = evd_word_older_span(word, span);
     return main_of(span);
 }
 
 const struct evd_glossary_entry *evd_word_added(struct evd_word word) {
     const struct evd_label_span *first = NULL;
-    for (const struct evd_label_span *span = newest(word); span != NULL; span = older(word, span))
+    for (const struct evd_label_span *span = evd_word_newest_span(word); span != NULL;
+         span = evd_word_older_span(word, span))
         if (span->from_ms >= word.at_ms && span == span->entry->first_span) first = span;
     return main_of(first);
 }
 
 const struct evd_glossary_entry *evd_word_former_holder(struct evd_word word) {
-    const struct evd_label_span *span = newest(word);
+    const struct evd_label_span *span = evd_word_newest_span(word);
     while (span != NULL && span->from_ms >= word.at_ms)
-        span = older(word, span);
+        span = evd_word_older_span(word, span);
     return main_of(span);
-}
-
-static const struct evd_label_span *old_successor(struct evd_word word) {
-    const struct evd_label_span *first = NULL;
-    for (const struct evd_label_span *span = newest(word); span != NULL; span = older(word, span))
-        if (span->from_ms >= word.at_ms && !span->keeps_ids) first = span;
-    return first;
-}
-
-const struct evd_glossary_entry *evd_word_old_holder(struct evd_word word) {
-    const struct evd_glossary_entry *holder = evd_word_holder(word);
-    return holder != NULL ? holder : main_of(old_successor(word));
-}
-
-bool evd_word_is_doubtful(struct evd_word word, const struct evd_glossary_entry *meant) {
-    for (const struct evd_label_span *span = newest(word); span != NULL; span = older(word, span))
-        if (span->entry->main != meant && (span->from_ms < word.at_ms || !span->keeps_ids)) return true;
-    return false;
-}
-
-const struct evd_glossary_entry *evd_entry_heir(const struct evd_glossary *glossary,
-                                                const struct evd_glossary_entry *entry) {
-    while (entry->is_removed) {
-        const struct evd_label_span *last = entry->last_span,
-                                    *next = old_successor((struct evd_word){.glossary = glossary,
-                                                                            .scope = entry->scope,
-                                                                            .key = last->key,
-                                                                            .at_ms = last->until_ms});
-        if (next == NULL || next->until_ms <= last->until_ms) break;
-        entry = next->entry->main;
-    }
-    return entry;
 }
 
 bool evd_entry_was_called(const struct evd_glossary_entry *entry, evd_uuid name_key) {

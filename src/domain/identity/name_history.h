@@ -1,8 +1,8 @@
 /*
  * Who had a name at some time. Pure.
  *
- * A word gets its id from this once: when a request or gold is stored, or where a record of 0.7.0 or earlier is read.
- * Rules never ask, and tools/arch-check lets only the folders called identity include it.
+ * A word gets its id from this once: when a request or gold is stored, or where a record without ids is read. Rules
+ * never ask, and tools/arch-check lets only the folders called identity and the readers of old records include it.
  */
 #ifndef DOMAIN_IDENTITY_NAME_HISTORY_H
 #define DOMAIN_IDENTITY_NAME_HISTORY_H
@@ -36,6 +36,10 @@ struct evd_word {
     int64_t at_ms;
 };
 
+/** The spans of the word in its scope, the newest first. NULL after the last. */
+const struct evd_label_span *evd_word_newest_span(struct evd_word word);
+const struct evd_label_span *evd_word_older_span(struct evd_word word, const struct evd_label_span *span);
+
 /* All of these return a main entry, or NULL. */
 
 const struct evd_glossary_entry *evd_word_holder(struct evd_word word);
@@ -45,16 +49,6 @@ const struct evd_glossary_entry *evd_word_added(struct evd_word word);
 
 /** The last to have had the name before. */
 const struct evd_glossary_entry *evd_word_former_holder(struct evd_word word);
-
-/** Its holder, or else the first to take the name in a publication of 0.7.0 or earlier, as those releases read it. */
-const struct evd_glossary_entry *evd_word_old_holder(struct evd_word word);
-
-/** Did another than `meant` have the name, before it was written or under 0.7.0's rules? */
-bool evd_word_is_doubtful(struct evd_word word, const struct evd_glossary_entry *meant);
-
-/** Up to 0.7.0, a removed outcome's results went to the next one with its name. This is the last in that line. */
-const struct evd_glossary_entry *evd_entry_heir(const struct evd_glossary *glossary,
-                                                const struct evd_glossary_entry *entry);
 
 bool evd_entry_was_called(const struct evd_glossary_entry *entry, evd_uuid name_key);
 

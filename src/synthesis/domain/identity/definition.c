@@ -3,6 +3,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
+#include "synthesis/migrations/readers/old_ids.h"
 
 evd_uuid evd_subgroups_scope(const struct evd_analysis_definition *definition, const struct evd_glossary *glossary) {
     if (definition->subgroups_within.value == EVD_WITHIN_OUTCOME) return evd_outcome_scope(definition->form);
@@ -44,24 +45,6 @@ static void set_unit(struct evd_analysis_definition *definition, struct evd_text
 
 /* Outcomes. */
 
-/* Up to 0.7.0 it also pooled those that had left the list under one of its names. */
-static void add_heirs(struct evd_analysis_definition *to, struct evd_words *words,
-                      const struct evd_glossary_entry **outcomes) {
-    const size_t count = to->outcomes.count;
-    for (const struct evd_glossary_entry *each = words->glossary->entries; each != NULL; each = each->next) {
-        if (each->main != each || !evd_uuid_equal(each->scope, evd_outcome_scope(to->form))) continue;
-        const struct evd_glossary_entry *heir = evd_entry_heir(words->glossary, each);
-        bool is_pooled = false, is_named = false;
-        for (size_t i = 0; i < count; i++) {
-            is_named |= outcomes[i] == each;
-            is_pooled |= outcomes[i] != NULL && evd_entry_heir(words->glossary, outcomes[i]) == heir;
-        }
-        if (!is_pooled || is_named || to->outcomes.count == EVD_LIMIT_ANALYSIS_NAMES) continue;
-        EVD_LIST_PUT(words->arena, to->outcomes, NULL, &each->label);
-        evd_words_add(words, each->label, each);
-    }
-}
-
 static void label_outcomes(const struct evd_analysis_definition *from, struct evd_analysis_definition *to,
                            struct evd_words *words, int64_t units_ms) {
     const evd_uuid scope = evd_outcome_scope(from->form);
@@ -74,7 +57,7 @@ static void label_outcomes(const struct evd_analysis_definition *from, struct ev
     }
     set_unit(to, corrected_unit(from, words, outcomes, units_ms), words->arena);
     if (words->is_old && words->at_ms != EVD_REQUESTED && words->glossary->has_reused_names)
-        add_heirs(to, words, outcomes);
+        evd_definition_add_heirs(to, words, outcomes);
 }
 
 static void label_subgroups(struct evd_analysis_definition *to, struct evd_words *words) {

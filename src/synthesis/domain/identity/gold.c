@@ -7,6 +7,7 @@
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/identity/composed.h"
+#include "migrations/readers/old_names.h"
 #include "synthesis/domain/results/reported.h"
 
 static bool is_outcome(const struct evd_glossary_entry *entry) {

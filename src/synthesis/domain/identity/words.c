@@ -3,6 +3,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "synthesis/migrations/readers/old_ids.h"
 
 enum { EXPECTED_WORDS = 8 };
 
@@ -64,23 +65,6 @@ static const struct evd_glossary_entry *requested(const struct evd_words *words,
     return holder != NULL && joins && evd_uuid_equal(holder->first_span->key, word.key) ? holder : NULL;
 }
 
-static const struct evd_glossary_entry *inferred(const struct evd_words *words, struct evd_word word,
-                                                 struct evd_text name, bool joins) {
-    const struct evd_glossary_entry *meant = evd_word_old_holder(word);
-    if (meant == NULL && joins) meant = evd_word_added(word);
-    if (meant == NULL && joins && !has(words->kept, word.key)) meant = evd_word_former_holder(word);
-    if (meant == NULL) {
-        /* An older daemon has stored "Death (removed)". */
-        meant = evd_glossary_holder(words->glossary, word.scope, name, words->arena);
-        return meant != NULL && !evd_entry_was_called(meant, word.key) ? meant : NULL;
-    }
-    if (words->doubts != NULL && evd_word_is_doubtful(word, meant)) {
-        const struct evd_doubtful_name doubt = {.analysis = words->analysis, .name = name, .meant = meant};
-        evd_buffer_add(words->doubts, &doubt, sizeof doubt);
-    }
-    return meant;
-}
-
 const struct evd_glossary_entry *evd_words_find(struct evd_words *words, evd_uuid scope, struct evd_text name,
                                                 bool joins) {
     if (evd_text_is_blank(name)) return NULL;
@@ -89,7 +73,8 @@ const struct evd_glossary_entry *evd_words_find(struct evd_words *words, evd_uui
     const evd_uuid *given = evd_uuid_map_get(&words->given, key_in(scope, word.key));
     if (given != NULL) return evd_glossary_find(words->glossary, *given);
     if (words->at_ms == EVD_REQUESTED) return requested(words, word, name, joins);
-    if (!has(&words->known, word.key) && !has(&words->typed, word.key)) return inferred(words, word, name, joins);
+    if (!has(&words->known, word.key) && !has(&words->typed, word.key))
+        return evd_words_infer(words, word, name, joins);
     word.key = evd_name_key(evd_typed_text(name), words->arena);
     return joins ? evd_word_added(word) : NULL;
 }
