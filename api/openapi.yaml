@@ -94,9 +94,8 @@ info:
       That holds for everybody who could still do the step, until they ask to see the work.
       Administrators and reconcilers see members.
     - Every response carries `X-Request-Id`; it is also in a problem's `instance`. Name it when you report a fault.
-    - `Upgrade-Status` is `pending` until the server's release is activated, and then `activated`. Release 0.6.0 sends none.
-    - `Store-Level` is the level at which the server writes, which decides the features that wait for an activation. It is sent since 0.8.0.
-    - `Supported-Level` is the highest level of the daemon that responded, which tells the releases of a mixed fleet apart. It is sent since 0.9.0.
+    - `Store-Level` is the level at which the server writes, which decides the features that wait for an activation.
+    - `Supported-Level` is the highest level of the daemon that responded, which tells the releases of a mixed fleet apart.
     - **Tracing**: any request may carry a W3C `traceparent` header. Its trace id then becomes the `X-Request-Id`, and the `request_id`
       in the service's log. An invalid header is ignored. The service exports no spans, and ignores `tracestate`.
 
@@ -2522,7 +2521,6 @@ paths:
       description: |-
         The questions of a template can be sent to CreateForm as they are. The form for a kind of review is the questions of its
         sections, with each section's title as the `section` of its first question. Personal tokens may call it.
-        Until an upgrade is activated, it leaves out the questions and options that a form may not have yet.
       parameters:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
@@ -27752,7 +27750,7 @@ paths:
         - Syntheses
       summary: Store a synthesis
       description: |-
-        Refused until the upgrade is activated.
+        Stores the definition of a synthesis without pooling. Its result is computed when it is read.
 
         Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
@@ -28000,8 +27998,6 @@ paths:
         format. It is decoded, and anything else is `ValidationFailed`. The receipt's id is the `figureId`, and is the same
         for the same bytes. A project holds at most 200 figures, and 64 MiB of them. A manuscript shows 24 MiB of them.
         The bytes are kept as they are, with any metadata, until the project is deleted.
-        While a store of 0.7.0 awaits its activation, a file above 2 MiB or 6,000 pixels a side is `Refused`. So is a
-        JPEG file with stray markers between its segments.
 
         Needs the role `admin` or `reconciler`. The body has at most 7 MiB.
       parameters:
@@ -40986,8 +40982,7 @@ components:
           description: Where a stated risk comes from. It is required then.
         overall:
           type: boolean
-          description: Without `per1000`, take the risk in all control arms together instead of their median. Refused until the
-            upgrade is activated.
+          description: Without `per1000`, take the risk in all control arms together instead of their median.
     AssumedRiskInput:
       type: object
       description: The risk of the event with the comparator. For a rate ratio, the rate.
@@ -41018,8 +41013,7 @@ components:
           type:
             - boolean
             - "null"
-          description: Without `per1000`, take the risk in all control arms together instead of their median. Refused until the
-            upgrade is activated.
+          description: Without `per1000`, take the risk in all control arms together instead of their median.
       additionalProperties: false
     AsymmetryTest:
       type: string
@@ -47487,8 +47481,7 @@ components:
           description: The overall total, then the subtotals.
         role:
           $ref: "#/components/schemas/AnalysisRole"
-          description: The role that the import proposes for it. Absent from a sheet and before the activation of 0.7.0, where all
-            analyses are main ones.
+          description: The role that the import proposes for it. Absent from a sheet, where all analyses are main ones.
     FileAnswer:
       type: object
       description: An answer to a question about a file.
@@ -48964,7 +48957,7 @@ components:
           maxItems: 100
           items:
             $ref: "#/components/schemas/CatalogueTool"
-          description: The appraisal tools that a form can take. Absent until an upgrade is activated.
+          description: The appraisal tools that a form can take.
     FormVersionNotRenderable:
       type: object
       description: This form version cannot be shown. The form version has questions that this service does not support.
@@ -58383,11 +58376,10 @@ components:
           maxLength: 4
           x-max-bytes: 4
           description: An item's short name in figures and sheets, such as `D1b`. Unless all items of the tool have different
-            ones, they are numbered by position. Needs level 8.
+            ones, they are numbered by position.
         guide:
           $ref: "#/components/schemas/ReadingGuide"
           description: The team's own tips and terms for an item. They replace those of the shipped item, also if they are empty.
-            Needs level 9.
     QuestionChange:
       type: object
       description: One question that differs.
@@ -58546,11 +58538,10 @@ components:
           maxLength: 4
           x-max-bytes: 4
           description: An item's short name in figures and sheets, such as `D1b`. Unless all items of the tool have different
-            ones, they are numbered by position. Needs level 8.
+            ones, they are numbered by position.
         guide:
           $ref: "#/components/schemas/ReadingGuideInputOrNull"
           description: The team's own tips and terms for an item. They replace those of the shipped item, also if they are empty.
-            Needs level 9.
       additionalProperties: false
     QuestionKind:
       type: string

@@ -93,9 +93,8 @@ description: |
     That holds for everybody who could still do the step, until they ask to see the work.
     Administrators and reconcilers see members.
   - Every response carries `X-Request-Id`; it is also in a problem's `instance`. Name it when you report a fault.
-  - `Upgrade-Status` is `pending` until the server's release is activated, and then `activated`. Release 0.6.0 sends none.
-  - `Store-Level` is the level at which the server writes, which decides the features that wait for an activation. It is sent since 0.8.0.
-  - `Supported-Level` is the highest level of the daemon that responded, which tells the releases of a mixed fleet apart. It is sent since 0.9.0.
+  - `Store-Level` is the level at which the server writes, which decides the features that wait for an activation.
+  - `Supported-Level` is the highest level of the daemon that responded, which tells the releases of a mixed fleet apart.
   - **Tracing**: any request may carry a W3C `traceparent` header. Its trace id then becomes the `X-Request-Id`, and the `request_id`
     in the service's log. An invalid header is ignored. The service exports no spans, and ignores `tracestate`.
 

@@ -3,14 +3,14 @@
 
 FAST_STAGES    = arch-check dictionary-check measures-check check-unit
 CORE_STAGES    = programs check-unit-core check-programs-core check-http-core check-example check-sim-short check-demo
-REST_STAGES    = check-console check-upgrade check-activation check-programs-rest check-mongodb-store check-tutorial \
+REST_STAGES    = check-console check-upgrade check-programs-rest check-mongodb-store check-tutorial \
                  check-sim check-sim-workflow check-sim-chain check-sim-pairs check-sim-store mutations-check \
                  api lint-api console-types example-types manual options-check dictionary-check reference-check measures-check \
                  check-links arch-check format-check tools-check headers-check pure-check halves-check \
                  lint-eslint lint-prettier lint-shellcheck lint-tidy \
                  check-client@asan check-http-faults@asan check-unit@asan check-commands@asan
 FULL_STAGES    = check-unit check-client check-console-full check-caddy check-metafor check-kappa check-large check-replay check-load peers-types \
-                 check-published check-mongodb check-upgrade-mongodb check-activation-mongodb check-mixed-fleet check-mongodb-cluster check-locks-cluster \
+                 check-published check-mongodb check-upgrade-mongodb check-mixed-fleet check-mongodb-cluster check-locks-cluster \
                  check-clock check-clock-mongodb check-sim-chain-embedded check-sim-chain-mongodb \
                  check-programs@asan check-threads@tsan check-planted-race@tsan check-fuzz@fuzz
 RELEASE_STAGES = lint-cppcheck lint-clang-analyzer lint-analyzer check-mutations check-older-releases check-sim-chain-upgrade \

@@ -21,8 +21,7 @@ $(DEPLOY)/compiled: $(NPM_PACKAGES) $(DEPLOY_SRCS)
 	@touch $@
 
 # check-deploy: do the units, images, manifests, the chart, alerts and docs/operating/operating.md fit the daemon and what reads them?
-check-deploy: $(DEPLOY)/compiled $(DEPLOY_TOOLS)/made $(PROGRAMS) manual \
-              $(RELEASES_DIR)/$(NEWEST)/evidenced $(RELEASES_DIR)/$(FLOOR_LEVEL)/evidenced
+check-deploy: $(DEPLOY)/compiled $(DEPLOY_TOOLS)/made $(PROGRAMS) manual $(RELEASES_DIR)/$(NEWEST)/evidenced
 	@$(MAKE) --no-print-directory install PREFIX=$(abspath $(DEPLOY))/installed >$(DEPLOY)/install.log
 	@RELEASES_DIR=$(abspath $(RELEASES_DIR)) $(RUN_NODE) $(DEPLOY)/deploy
 

@@ -4,8 +4,6 @@
 # tests/http/support/upgrade.ts lists the same versions.
 OLDER        = 0.1.0 0.2.0 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0 0.8.0
 NEWEST       = 0.9.0
-# The oldest release that runs beside this build. Only it shows that what needs the level above its own waits.
-FLOOR_LEVEL  = 0.6.0
 COMMIT_0.1.0 = cc44b13
 COMMIT_0.2.0 = dd30511
 COMMIT_0.3.0 = e72987c2
@@ -19,7 +17,7 @@ COMMIT_0.9.0 = d880139e
 RELEASES_DIR ?= $(BUILD)/released
 UPGRADE_FROM ?= $(NEWEST)
 
-.PHONY: check-older-releases check-upgrade check-activation check-activation-mongodb check-upgrade-mongodb check-mixed-fleet \
+.PHONY: check-older-releases check-upgrade check-upgrade-mongodb check-mixed-fleet \
         check-sim-chain-upgrade
 
 # $(call build-release,CFLAGS,LDFLAGS,OPTION) builds release $*. The tests of a release that cannot be built count as skipped.
@@ -58,15 +56,6 @@ check-upgrade check-upgrade-mongodb check-mixed-fleet: $(UPGRADE_FROM:%=$(RELEAS
 check-upgrade:
 	$(call upgrade-tests,upgrade)
 
-# check-activation: the tests that begin before the activation, from the oldest release that it shuts out (PROFILE=test)
-check-activation check-activation-mongodb: UPGRADE_FROM = $(FLOOR_LEVEL)
-check-activation check-activation-mongodb: $(RELEASES_DIR)/$(FLOOR_LEVEL)/evidenced $(CLIENT)/compiled $(PROGRAMS)
-check-activation:
-	$(call upgrade-tests,upgrade,UPGRADE_ONLY=level)
-
-check-activation-mongodb: mongodb-tool
-	$(call upgrade-tests,upgrade,UPGRADE_ONLY=level $(ON_MONGODB))
-	$(call upgrade-tests,upgrade/fleet,UPGRADE_ONLY=level $(ON_MONGODB),-fleet)
 
 check-upgrade-mongodb: mongodb-tool
 	$(call upgrade-tests,upgrade,$(ON_MONGODB))

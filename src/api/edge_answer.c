@@ -42,10 +42,7 @@ struct evd_edge_reply *evd_edge_reply_new(struct evd_edge_request *request, unsi
     evd_edge_cors(request, reply);
     const struct evd_runtime *runtime = request->edge->runtime;
     if (runtime == NULL) return reply;
-    const int level = evd_runtime_level(runtime);
-    evd_edge_reply_header(reply, "Upgrade-Status",
-                          level == EVD_RECORDS_LEVEL ? EVD_TEXT("activated") : EVD_TEXT("pending"));
-    evd_edge_reply_header(reply, "Store-Level", number_text(request, (unsigned)level));
+    evd_edge_reply_header(reply, "Store-Level", number_text(request, (unsigned)evd_runtime_level(runtime)));
     evd_edge_reply_header(reply, "Supported-Level", number_text(request, EVD_RECORDS_LEVEL));
     return reply;
 }

@@ -9,8 +9,7 @@
     "Range, If-Range"
 #define EXPOSED_HEADERS                                                                                                \
     "ETag, Location, Retry-After, Preference-Applied, X-Request-Id, Idempotency-Replayed, Read-Consistency, As-Of, "   \
-    "Withheld, Accept-Ranges, Content-Range, Content-Disposition, Upgrade-Status, Store-Level, Supported-Level, "      \
-    "Body-Length"
+    "Withheld, Accept-Ranges, Content-Range, Content-Disposition, Store-Level, Supported-Level, Body-Length"
 
 static bool is_allowed(struct evd_edge *edge, struct evd_text origin) {
     bool found = false;

@@ -87,8 +87,8 @@ static enum evd_job_action next_search(const struct evd_scheduled_job *scheduled
     if (catch_up->is_searching)
         return has_catch_up_visit(&scheduled->backlog, true) ? EVD_JOB_VISIT : EVD_JOB_FIND_CHANGED;
     if (scheduled->job->catches_up && catch_up->due_ms <= at_ms) return EVD_JOB_PLAN_CATCH_UP;
-    bool may_store = catch_up->is_unstored && evd_runtime_level(runtime_of(scheduled)) >= EVD_LEVEL_DUE_WORK;
-    return may_store && !has_catch_up_visit(&scheduled->backlog, false) ? EVD_JOB_STORE_CHECKPOINT : EVD_JOB_VISIT;
+    return catch_up->is_unstored && !has_catch_up_visit(&scheduled->backlog, false) ? EVD_JOB_STORE_CHECKPOINT
+                                                                                    : EVD_JOB_VISIT;
 }
 
 static void take_requests(struct evd_scheduled_job *scheduled) {

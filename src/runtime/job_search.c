@@ -1,7 +1,6 @@
 #include "evidenced/runtime/job_search.h"
 
 #include "evidenced/domain/as_of.h"
-#include "evidenced/runtime/level.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -172,7 +171,6 @@ static void store_read(struct evd_call *call) {
 static void store_derive(struct evd_call *call) {
     const struct evd_job_history *history = call->request;
     struct evd_job_checkpoint *checkpoint = call->state;
-    assert(evd_call_level(call) >= EVD_LEVEL_DUE_WORK);
     if (is_future_dated(call, checkpoint)) { /* a replacement would need a later stamp */
         EVD_DELETE_RECORD(call, job_checkpoint, checkpoint);
         return;

@@ -91,7 +91,6 @@ evd_stamp evd_watermark_stored(const struct evd_service *service, int64_t now_ms
 
 bool evd_watermark_allows(const struct evd_runtime *runtime, int64_t now_ms) {
     const evd_stamp stamp = runtime->watermark;
-    if (runtime->level < EVD_LEVEL_DUE_WORK) return true; /* an older level has no record of set-backs */
     return is_plausible(stamp, now_ms) || (runtime->set_back.watermark == stamp && runtime->set_back.to_ms <= now_ms);
 }
 

@@ -1,8 +1,6 @@
 #include "evidenced/workflow/forms.h"
 
-#include "evidenced/domain/forms/form_level.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
 #include "evidenced/workflow/outcomes.h"
@@ -34,8 +32,7 @@ struct evd_outcome evd_form_refuse(struct evd_call *call, const struct evd_capac
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     evd_errors_init(errors, evd_call_arena(call));
     evd_definition_check(questions, count, errors);
-    const struct evd_outcome outcome = evd_errors_outcome(errors);
-    return outcome.code == EVD_OK ? evd_call_require_level(call, evd_questions_level(questions, count)) : outcome;
+    return evd_errors_outcome(errors);
 }
 
 struct evd_form_version evd_form_version_of(struct evd_call *call, const struct evd_form_draft *draft, int64_t seq) {

@@ -3,7 +3,6 @@
  */
 #include "evidenced/domain/stages/claim.h"
 #include "evidenced/domain/stages/summary.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/definition.h"
 
 #include <assert.h>
@@ -84,7 +83,7 @@ bool evd_studies_reevaluate(struct evd_call *call, struct evd_phase_step *step) 
 }
 
 bool evd_studies_reevaluate_present(struct evd_call *call, struct evd_phase_step *step) {
-    return reevaluate(call, step, evd_call_level(call) < EVD_LEVEL_LATE_SWEEP);
+    return reevaluate(call, step, false);
 }
 
 void evd_skipped_studies_read(struct evd_call *call, struct evd_phase_step *step) {

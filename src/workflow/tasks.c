@@ -7,7 +7,6 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/writes.h"
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/history.h"
@@ -114,7 +113,7 @@ static evd_uuid read_candidate_before(struct evd_call *call, const struct evd_fo
 
 struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
     int64_t added_in = evd_additions_under_way_read(call, study, form);
-    if (added_in == 0 || evd_call_level(call) < EVD_LEVEL_IDS) added_in = INT64_MAX;
+    if (added_in == 0) added_in = INT64_MAX;
     const struct evd_gold_snapshot *gold = added_in == INT64_MAX ? NULL : read_gold(call, study, form);
     struct evd_uuids taken = {0};
     if (gold != NULL) taken = gold->inputs;
@@ -142,9 +141,8 @@ struct evd_gold_inputs evd_gold_inputs_read(struct evd_call *call, const struct 
 struct evd_comparison evd_comparison_read(struct evd_call *call, const struct evd_form *form) {
     struct evd_comparison comparison = {.history = evd_form_history_read(call, form),
                                         .mapped_seq = form->published_seq,
-                                        .rules =
-                                            evd_call_level(call) >= EVD_LEVEL_IDS ? EVD_RULES_CURRENT : EVD_RULES_0_7,
-                                        .by_duty = evd_call_level(call) >= EVD_LEVEL_DUTIES};
+                                        .rules = EVD_RULES_CURRENT,
+                                        .by_duty = true};
     const struct evd_form_version *published;
     if (form->published_seq <= 1) return comparison;
     /* Compiles the version itself, because an attempt may borrow only a few definitions from the cache. */

@@ -207,19 +207,6 @@ START_TEST(a_publication_sweeps_and_admits_the_other_studies_and_then_waits) {
 }
 END_TEST
 
-START_TEST(beside_the_last_release_a_publication_waits_in_its_first_sweep) {
-    begin_with_future_study();
-    imports_close(&driver);
-    house_restart_at_level(&house, EVD_LEVEL_LATE_SWEEP - 1);
-    imports_open(&driver, &house);
-    const evd_uuid operation =
-        publish("[{'id':'n','label':'N','kind':'integer'}]", "'policy':{'completed':'notCounted'}");
-    expect_waiting_for_the_future_study(operation);
-    ck_assert_int_ne(form()->paused_until, 0);
-    end_after_catching_up(operation);
-}
-END_TEST
-
 START_TEST(a_mapping_of_options_waits_only_for_the_future_study) {
     begin_with_future_study();
     const evd_uuid operation =

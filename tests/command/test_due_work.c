@@ -340,7 +340,7 @@ static void expect_all_work_done(int level, void (*meanwhile)(const struct kind 
         run_for(12);
         ck_assert_msg(is_done(kind), "%s was missed", kind->name);
         ck_assert_msg(failures == 0, "a job failed on %s", kind->name);
-        ck_assert_int_eq(checkpoints_stored > 0, evd_runtime_level(worker.runtime) >= EVD_LEVEL_DUE_WORK);
+        ck_assert(checkpoints_stored > 0);
         end();
     }
 }
@@ -369,13 +369,13 @@ static void wait_an_hour(const struct kind *kind) {
     if (kind->needs_catch_up) advance(HOUR_MS);
 }
 
-START_TEST(work_is_done_without_news_of_it_and_no_checkpoint_is_stored_before_activation) {
+START_TEST(work_is_done_without_news_of_it) {
     expect_all_work_done(EVD_RECORDS_FLOOR, wait_an_hour);
 }
 END_TEST
 
 static void activate_and_restart(const struct kind *kind) {
-    worker.level = EVD_LEVEL_DUE_WORK;
+    worker.level = EVD_RECORDS_LEVEL;
     evd_runtime_raise_level(worker.runtime, worker.level);
     if (kind->needs_catch_up) run_for(1); /* stores checkpoints that have not seen the work */
     restart_a_week_later(kind);

@@ -226,16 +226,6 @@ START_TEST(simultaneous_uploads_that_all_fit_do_not_conflict) {
 }
 END_TEST
 
-START_TEST(before_the_activation_every_upload_writes_the_total) {
-    begin();
-    house.level = EVD_RECORDS_FLOOR;
-    house_restart(&house);
-    ck_assert_int_eq(upload_small(house.study, "ab"), EVD_OK);
-    ck_assert_int_eq(stored_total(), 2);
-    end();
-}
-END_TEST
-
 static void upload_and_delete(const char *body) {
     const evd_uuid id = evd_file_content_id(house.project, evd_sha256_text(evd_sha256_of(body, strlen(body)), &arena));
     const struct evd_ids ids = {.project = house.project, .file = evd_study_file_id(house.study, id)};

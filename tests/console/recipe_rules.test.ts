@@ -444,17 +444,16 @@ test('an edit forgets what the recipe was made for, as far as it changes that', 
   assert.equal(edit.edited(KEPT, (now) => edit.moveToSheet(now, 'Other', [2])).madeFor, undefined);
 });
 
-test('a daemon that refuses the media type gets the answers in the address, and never the file without its recipes', async () => {
+test('the answers go in the address, unless there are recipes or the caller asks for the body', async () => {
   async function linesSent(options: RecipeOptions) {
     const lines: (string | undefined)[] = [];
     await sendWithRecipes(options, [], async (line) => {
       lines.push(line);
-      return { outcome: 'UnsupportedMediaType', status: 415 };
     });
     return lines;
   }
   assert.deepEqual(await linesSent({}), [undefined]);
-  assert.deepEqual(await linesSent({ answersInBody: true }), ['{"answers":[]}', undefined]);
+  assert.deepEqual(await linesSent({ answersInBody: true }), ['{"answers":[]}']);
   assert.deepEqual(await linesSent({ recipes: [{}] }), ['{"recipes":[{}],"answers":[]}']);
 });
 

@@ -1,14 +1,13 @@
 // What the console concludes from the responses of daemons of several releases.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fetchFromNewest, isUpgradePending, METHODS_LEVEL, RELEASE_LEVEL } from '../../web/src/api/upgrade.js';
+import { fetchFromNewest, isUpgradePending, RELEASE_LEVEL } from '../../web/src/api/upgrade.js';
 
 const URL_OF_PROTOCOL = 'http://127.0.0.1/v1/projects/1/protocol';
-const ACTIVATED_0_7_0 = { 'Upgrade-Status': 'activated' };
-const ACTIVATED_0_8_0 = { 'Upgrade-Status': 'activated', 'Store-Level': '8' };
+const PREVIOUS = { 'Store-Level': `${RELEASE_LEVEL - 1}`, 'Supported-Level': `${RELEASE_LEVEL - 1}` };
 const newest = (level: number) => ({ 'Store-Level': `${level}`, 'Supported-Level': `${RELEASE_LEVEL}` });
 
-test('an upgrade hides nothing that worked, and shows no read of an older release', async (context) => {
+test('an upgrade is pending until a response has the new level, and shows no read of the previous release', async (context) => {
   const responses: Record<string, string>[] = [];
   context.mock.method(globalThis, 'fetch', () => {
     const response = new Response('{}', { headers: { 'X-Request-Id': 'id', ...responses.shift() } });
@@ -16,19 +15,15 @@ test('an upgrade hides nothing that worked, and shows no read of an older releas
   });
   const read = async (...headers: Record<string, string>[]) => {
     responses.push(...headers);
-    return (await fetchFromNewest(URL_OF_PROTOCOL)).headers.has('Supported-Level');
+    return Number((await fetchFromNewest(URL_OF_PROTOCOL)).headers.get('Supported-Level'));
   };
-  const pending = () => [isUpgradePending(), isUpgradePending(METHODS_LEVEL), isUpgradePending(RELEASE_LEVEL)];
 
-  await read(newest(6));
-  assert.deepEqual(pending(), [true, true, true]);
+  await read({});
+  assert.equal(isUpgradePending(), false, 'a response without a level says nothing');
 
-  assert.ok(await read(ACTIVATED_0_7_0, newest(7)));
-  assert.deepEqual(pending(), [false, true, true]);
-
-  assert.ok(await read(ACTIVATED_0_8_0, newest(8)));
-  assert.deepEqual(pending(), [false, false, true]);
+  assert.equal(await read(PREVIOUS, newest(RELEASE_LEVEL - 1)), RELEASE_LEVEL);
+  assert.equal(isUpgradePending(), true);
 
   await read(newest(RELEASE_LEVEL));
-  assert.deepEqual(pending(), [false, false, false]);
+  assert.equal(isUpgradePending(), false);
 });

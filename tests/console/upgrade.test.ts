@@ -1,22 +1,20 @@
-// The console before an activation, and beside a daemon of release 0.6.0.
+// The console before an activation, and beside a daemon of the previous release.
 import assert from 'node:assert/strict';
 import type { Route } from 'playwright-core';
 import { Daemon } from '../http/support/daemon.js';
 import { questionsOf } from '../http/support/meaning.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
+import { floor } from '../http/support/upgrade.js';
 import { card, click, sees } from './browser.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 
 setUpStories();
 
-/** As release 0.6.0 responds to a request with `unknown` members. */
-async function withoutStatus(route: Route, unknown: object): Promise<void> {
+/** As the previous release responds to a request with `unknown` members. */
+async function asPrevious(route: Route, unknown: object): Promise<void> {
   const response = await route.fetch({ postData: { ...route.request().postDataJSON(), ...unknown } });
-  const headers = response.headers();
-  delete headers['upgrade-status'];
-  delete headers['store-level'];
-  delete headers['supported-level'];
+  const headers = { ...response.headers(), 'supported-level': `${floor}` };
   await route.fulfill({ response, headers });
 }
 
@@ -47,22 +45,17 @@ story('outcomes can be edited before the activation, and an older daemon is aske
     const page = await open(review.admin, `/projects/${review.project}/protocol`, held);
     const publications = '**/forms/*/publications';
     await click(page, 'Edit the outcomes');
-    await sees(page, 'You can state the event once the server’s upgrade is activated.');
-    assert.equal(await page.getByLabel('Rank').count(), 0);
-    assert.equal(await page.getByLabel('Outcome', { exact: true }).isEditable(), false);
-    assert.equal(await page.getByLabel('Unit or scale').isEditable(), false);
-    await page.getByLabel('Which way is better').selectOption('lower');
+    await page.getByLabel('Unit or scale').fill('deaths');
 
-    await page.route(publications, (route) => withoutStatus(route, { ofLaterRelease: true }));
+    await page.route(publications, (route) => asPrevious(route, { ofLaterRelease: true }));
     await click(card(page, 'Outcomes'), 'Save');
     await sees(page, 'its older release cannot save this. Nothing was changed.');
     await sees(page, 'Reload if something is missing');
     await page.unroute(publications);
 
-    await page.route(publications, (route) => withoutStatus(route, { ofLaterRelease: true }), { times: 1 });
+    await page.route(publications, (route) => asPrevious(route, { ofLaterRelease: true }), { times: 1 });
     await click(card(page, 'Outcomes'), 'Save');
     await sees(page, 'Edit the outcomes');
-    await sees(page, 'Fewer events are better');
     assert.equal((await body(review.admin.get(`${review.path}/forms/${review.form}`))).publishedVersion, 2);
     await page.goto('about:blank');
   } finally {

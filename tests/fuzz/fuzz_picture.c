@@ -12,7 +12,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (picture.fault != EVD_PICTURE_SOUND) return 0;
     const uint64_t pixel_count = (uint64_t)picture.width * picture.height;
     EXPECT(pixel_count > 0 && pixel_count <= EVD_LIMIT_FIGURE_PIXELS);
-    (void)evd_picture_has_bare_marker(&picture);
     if (pixel_count <= MOST_DECODED_PIXELS) (void)evd_picture_decode(&picture);
     return 0;
 }

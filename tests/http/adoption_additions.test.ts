@@ -805,16 +805,6 @@ test('the methods say that an addition to work done here came from another tool'
   );
 });
 
-test('a file adds to a form only once the upgrade is activated', async (context) => {
-  const held = await Daemon.start({ activation: 'hold' });
-  context.after(() => held.done());
-  const { review, reviewer } = await worked(held, [text('a'), text('n')], { a: '1' });
-  const { refusals } = await (
-    await External.ofForm(review)
-  ).load(['title,n', 'Study 0,hello'], reviewer, 'dryRun=true');
-  assert.match(refusals![0]!.message, /once the server's upgrade is activated/);
-});
-
 test('a load refuses a decision of a reviewer who has voted here, and the cutover one who has voted since', async () => {
   const review = await Review.ready(daemon, 3);
   const screening = await Screening.add(review, { agreement: { mode: 'dual' } });

@@ -27,8 +27,8 @@ let daemon: Daemon;
 before(async () => (daemon = await Daemon.start()));
 after(() => daemon.done());
 
-async function setUp({ studies = STUDIES, size = 'integer' as 'integer' | 'decimal', on = daemon } = {}) {
-  const review = await Review.create(on);
+async function setUp({ studies = STUDIES, size = 'integer' as 'integer' | 'decimal' } = {}) {
+  const review = await Review.create(daemon);
   const { items } = await body(review.admin.get('/v1/form-templates'));
   const questions: Schemas['QuestionInput'][] = items.find(({ id }: { id: string }) => id === 'outcomes').questions;
   await review.addForm(
@@ -126,14 +126,6 @@ test('recipes load a table, and the project keeps those of its latest loads', as
   loadDump(daemon, file, 0, '--keep-members');
   assert.deepEqual(await kept(), latest);
   await verified(review);
-});
-
-test('before the activation, recipes load a table but are not kept', async (t) => {
-  const held = await Daemon.start({ activation: 'hold' });
-  t.after(() => held.done());
-  const { load, kept } = await setUp({ on: held });
-  assert.equal((await load(LINE, UNNAMED)).changed, 2);
-  assert.deepEqual(await kept(), []);
 });
 
 test('the same key replays a load, and refuses other recipes', async () => {

@@ -339,17 +339,6 @@ test('a result that other cut-offs moved is not put down to corrected data', asy
   );
 });
 
-test('tools wait for the activation, and the templates work without them', async (context) => {
-  const held = await Daemon.start({ activation: 'hold' });
-  context.after(() => held.done());
-  const { admin, path } = await Review.create(held);
-  const templates: Schemas['FormTemplates'] = await body(admin.get('/v1/form-templates'));
-  const form = (questions: unknown[]) => admin.post(`${path}/forms`, { name: 'F', capacity: { target: 1 }, questions });
-  assert.equal(templates.tools, undefined);
-  await body(form(templates.items.find(({ id }) => id === 'rob2')!.questions));
-  assert.equal((await form(checklist({}, {}))).json.reason, 'notActivated');
-});
-
 test('an overall risk of bias that is milder than a domain is a finding, unless the tool rates something else', async () => {
   const LEVELS = ['Low', 'someConcerns', 'Unclear', 'High'];
   const item = (id: string, more: object) => ({ ...choice(id, undefined, ...LEVELS), ...more }) as Question;

@@ -1,7 +1,6 @@
 // Conversions by the lead's choice, from final answers to the plot, the manuscript and a version's changes.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { activate } from './support/activation.js';
 import { Amending } from './support/amending.js';
 import { confirm, pooled, proposed } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
@@ -438,27 +437,4 @@ test('impossible settings are refused, and a client that knows no conversions do
   assert.deepEqual(await refused({ singleMean: true }), at('comparatorId'));
   assert.deepEqual(await refused({ singleMean: true, comparatorId: null, measure: 'SMD' }), at('singleMean'));
   assert.deepEqual(await refused({ conversions: undefined }), at('conversions'));
-});
-
-test('conversions, single means and p values wait for the activation', async (context) => {
-  const held = await Daemon.start({ activation: 'hold' });
-  context.after(() => held.done());
-  const released = CONVERSION_QUESTIONS.filter(({ id }) => id !== 'pValue' && id !== 'tValue');
-  const review = await reviewOf(held, [...REPORTED, MEDIANS], released);
-  const result = await analysed(review);
-  const create = (changes: object) =>
-    review.admin.post(`${review.path}/analyses`, { definition: { ...result.analysis.definition, ...changes } });
-  const attempts = [
-    () => update(review, result, { conversions: { medians: true } }),
-    () => create({ singleMean: true, comparatorId: undefined }),
-    () =>
-      review.admin.post(`${review.path}/forms`, {
-        name: 'P',
-        capacity: { target: 1 },
-        questions: CONVERSION_QUESTIONS,
-      }),
-  ];
-  for (const attempt of attempts) assert.equal((await attempt()).json.reason, 'notActivated');
-  await activate(held);
-  for (const attempt of attempts) await body(attempt());
 });

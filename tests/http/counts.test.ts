@@ -447,15 +447,6 @@ test('counts reach the manuscript, a version, its changes, the reader’s page a
   assert.match(Buffer.from((await zip('review.zip'))['analyses.csv']!).toString(), /synthesis,.*Designs/);
 });
 
-test('nothing is stored until the upgrade is activated', async (context) => {
-  const held = await Daemon.start({ activation: 'hold' });
-  context.after(() => held.done());
-  const made = await Charted.of(held, []);
-  const definition = made.definition(by('design'));
-  assert.equal(await refusal(made.review.admin.post(`${made.review.path}/syntheses`, { definition })), 'Refused');
-  assert.deepEqual((await made.get('syntheses')).items, []);
-});
-
 test('evidencectl stores, shows, exports and deletes a synthesis', async () => {
   const made = await Charted.of(daemon, STUDIES);
   const [token, file] = ['token', 'count.json'].map((name) => join(dataOf(daemon), name)) as [string, string];

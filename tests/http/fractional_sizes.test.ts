@@ -1,7 +1,6 @@
 // A team that divided a shared control has sizes such as 7.5.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { activate } from './support/activation.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { approve } from './support/gold.js';
@@ -75,23 +74,4 @@ test('events of a fractional size are left out', async () => {
   await approve(review);
   assert.deepEqual(cells(await exported(review, 'effects.csv'), 'outcome'), ['Whole']);
   assert.ok(cells(await exported(review, 'left-out.csv'), 'outcome', 'reason').includes('Divided|outOfRange'));
-});
-
-test('they wait for the activation', async (t) => {
-  const held = await Daemon.start({ activation: 'hold' });
-  t.after(() => held.done());
-  await assert.rejects(importFile(held, DIVIDED_CONTROL, ANSWERS), /“7.5” is not a count/);
-  const early = await importFile(held, DIVIDED_CONTROL, { ...ANSWERS, unreadable: 'skip' });
-  assert.equal(sizeKind(await questionsOf(early)), 'integer');
-  assert.deepEqual(cells(await exported(early.review, 'effects.csv'), 'n2i'), ['8', '8']);
-  const questions = [
-    { id: 'r', label: 'r', kind: 'decimal', measures: 'correlation' },
-    { id: 'n', label: 'n', kind: 'decimal', measures: 'participants' },
-  ] as const;
-  const review = await Review.create(held);
-  await assert.rejects(review.addForm({ target: 1 }, [...questions]), /notActivated/);
-
-  await activate(held);
-  await review.addForm({ target: 1 }, [...questions]);
-  assert.equal(sizeKind(await questionsOf(await importFile(held, DIVIDED_CONTROL, ANSWERS))), 'decimal');
 });

@@ -1,8 +1,7 @@
 // A change of method, as the amendments, the changes since a version and the script report it.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { activate } from './support/activation.js';
-import { chooseMethods, confirm, pooled, redefine, restate } from './support/analyses.js';
+import { chooseMethods, confirm, redefine, restate } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
@@ -184,31 +183,4 @@ test('the leave-one-out plot is in the order of its estimates, whatever the subg
     estimates,
     [...estimates].sort((a, b) => a - b),
   );
-});
-
-test('what the last release cannot read waits for the activation', async (context) => {
-  const held = await Daemon.start({ activation: 'hold' });
-  context.after(() => held.done());
-  const review = await reviewOf(held, [trial(0), trial(1)], TRIAL_QUESTIONS);
-  const { definition } = (await pooled(review, await confirm(review))).analysis;
-  const { methods } = await body(review.admin.get(`${review.path}/analyses`));
-  const cleared = { noAmendments: null, subjects: null, subjectsName: null, proportionName: null };
-  const attempts: [string, object][] = [
-    ['analyses', { definition: { ...definition, ...CORRELATED } }],
-    ['analyses', { definition: { ...definition, predictionInterval: 't' } }],
-    ['analyses', { definition: { ...definition, asymmetryTest: 'peters' } }],
-    ['analyses', { definition: { ...definition, subgroupQuestionId: '$year' } }],
-    ['protocol', { baseVersion: 0, statements: { noAmendments: true } }],
-    ['protocol', { baseVersion: 1, statements: { ...cleared, subjects: 'other', subjectsName: 'eyes' } }],
-    ['protocol', { baseVersion: 2, statements: { ...cleared, kind: 'singleGroup', proportionName: 'prevalence' } }],
-    ['protocol', { baseVersion: 3, statements: { ...cleared, kind: 'singleGroup', aiUse: 'None' } }],
-    ['protocol/methods', { methods: { ...methods, beggTest: true } }],
-  ];
-  for (const [path, request] of attempts) {
-    const early = 'baseVersion' in request ? { ...request, baseVersion: 0 } : request;
-    const { json } = await review.admin.post(`${review.path}/${path}`, early);
-    assert.equal(json.reason, 'notActivated', JSON.stringify([request, json]));
-  }
-  await activate(held);
-  for (const [path, request] of attempts) await body(review.admin.post(`${review.path}/${path}`, request));
 });

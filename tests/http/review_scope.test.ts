@@ -1,14 +1,13 @@
 // A review's kind of question and its subjects, from the templates to the protocol.
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { activate } from './support/activation.js';
 import { Daemon } from './support/daemon.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 
-async function start(context: TestContext, options: Record<string, string> = {}) {
-  const daemon = await Daemon.start(options);
+async function start(context: TestContext) {
+  const daemon = await Daemon.start();
   context.after(() => daemon.done());
   const { admin, path } = await Review.create(daemon);
   const templates = () => body(admin.get('/v1/form-templates'));
@@ -17,42 +16,10 @@ async function start(context: TestContext, options: Record<string, string> = {})
 
 const formOf = (questions: unknown[]) => ({ name: 'Form', capacity: { target: 1 }, questions });
 
-test('covariates and observational designs wait for the activation', async (context) => {
-  const { daemon, admin, path, templates } = await start(context, { activation: 'hold' });
-  const held = await templates();
-  for (const { questions } of held.items) await body(admin.post(`${path}/forms`, formOf(questions)));
-  for (const { sections } of held.reviewKinds) {
-    const questions = sections.flatMap(
-      ({ templateId, questions }: any) => questions ?? held.items.find(({ id }: any) => id === templateId).questions,
-    );
-    await body(admin.post(`${path}/forms`, formOf(questions)));
-    assert.doesNotMatch(JSON.stringify(sections.map((section: any) => section.replacements)), /caseControl/);
-  }
-
-  const released: any[] = held.items[0].questions;
-  const adjusted = [
-    ...released,
-    { ...released.find(({ id }) => id === 'estimate'), id: 'covariates', kind: 'text', measures: 'adjustedFor' },
-  ];
-  const observational = released.map((question) =>
-    question.id === 'design'
-      ? { ...question, options: [...question.options!, { id: 'cohort', label: 'C' }] }
-      : question,
-  );
-  const form = await body(admin.post(`${path}/forms`, formOf(released)));
-  for (const questions of [adjusted, observational]) {
-    const setup = { stages: [{ name: 'Extraction', form: { capacity: { target: 1 }, questions } }] };
-    const responses = [
-      await admin.post(`${path}/forms`, formOf(questions)),
-      await admin.post(`${path}/forms/${form.id}/draft`, { baseVersion: form.version, questions }),
-      await admin.post('/v1/projects', { name: 'Cohorts', setup }),
-    ];
-    for (const { json } of responses) assert.equal(json.reason, 'notActivated');
-  }
-
-  await activate(daemon);
-  for (const questions of [adjusted, observational]) await body(admin.post(`${path}/forms`, formOf(questions)));
+test('the outcome tables ask for covariates and offer observational designs', async (context) => {
+  const { admin, path, templates } = await start(context);
   const { questions } = (await templates()).items[0];
+  await body(admin.post(`${path}/forms`, formOf(questions)));
   const designs = questions[0].options.map(({ id }: any) => id);
   assert.deepEqual(designs, ['parallel', 'cluster', 'crossover', 'cohort', 'caseControl', 'crossSectional', 'other']);
   assert.ok(questions.some(({ measures }: any) => measures === 'adjustedFor'));

@@ -105,11 +105,3 @@ test('the order stays when every first vote is reversed', async () => {
   assert.deepEqual(order.toSorted(), studies.slice(0, 12).sort());
   assert.deepEqual(await offeredTo(screening, cy, 12), order);
 });
-
-test('the setting waits for the activation', async (t) => {
-  const held = await Daemon.start({ activation: 'hold' });
-  t.after(() => held.done());
-  const { review, path } = await Screening.add(await Review.create(held), { agreement: { mode: 'dual' } });
-  const { json } = await review.admin.post(`${path}/settings`, { baseVersion: 1, secondVotesFirst: true });
-  assert.equal(json.reason, 'notActivated');
-});

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { activate } from './support/activation.js';
 import { confirm as analyse, pooled } from './support/analyses.js';
 import { archive } from './support/archive.js';
 import { Caller, type Schemas } from './support/caller.js';
@@ -431,20 +430,12 @@ for (const design of ['caseControl', 'other', undefined])
     assert.equal(row.request, 'State an assumed risk, which the absolute effect needs.');
   });
 
-test('an overall risk and three levels under ROBINS-I wait for the activation', async (context) => {
-  const held = await Daemon.start({ activation: 'hold' });
-  context.after(() => held.done());
-  const review = await analyseAll(await reviewOf(held, [deaths(20, 30)]));
+test('a row takes an overall risk, and three levels for risk of bias under ROBINS-I', async () => {
+  const review = await analyseAll(await reviewOf(daemon, [deaths(20, 30)]));
   const { path, table, row, rate } = await tabled(review);
   const { definition } = await table();
-  assert.ok(!definition.rows[0]!.risks?.length);
   definition.rows[0]!.risks = [{ overall: true }];
   const critical = judgement({ riskOfBias: [3, 'Critical confounding'] }, 'robinsI');
-  assert.equal(await refusal(review.admin.post(`${review.path}/grade-tables`, { definition })), 'Refused');
-  assert.equal(await refusal(review.admin.post(path, { baseVersion: 1, definition })), 'Refused');
-  assert.equal(await refusal(rate(await row(), critical)), 'Refused');
-
-  await activate(held);
   await body(review.admin.post(path, { baseVersion: 1, definition }));
   await body(rate(await row(), critical));
   assert.equal((await row()).certaintyText, 'Very low');

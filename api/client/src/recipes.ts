@@ -9,12 +9,9 @@ export type RecipePart = Schemas['RecipePart'];
 export type RecipeSlots = Schemas['RecipeSlots'];
 
 export type RecipeOptions = {
-  /** Only these give results. A daemon of 0.7.0 refuses the request. */
+  /** Only these give results. */
   recipes?: readonly Recipe[];
-  /**
-   * Send the answers in the body, so that a preview has the sheets' cells. Those too long for an address go there anyway.
-   * If a daemon of 0.7.0 refuses that, they are sent again in the address.
-   */
+  /** Send the answers in the body, so that a preview has the sheets' cells. Those too long for an address go there anyway. */
   answersInBody?: boolean;
 };
 
@@ -25,15 +22,14 @@ export const headersOf = (line?: string, mediaType = 'application/octet-stream')
   ({ 'Content-Type': line === undefined ? mediaType : 'application/vnd.evidenced.import' });
 
 /** Calls `send` with the line of JSON that goes before the file, or with none if the answers go in the address. */
-export async function sendWithRecipes<R extends { outcome: string }>(
+export function sendWithRecipes<R>(
   { recipes, answersInBody }: RecipeOptions,
   answers: readonly { id: string; value: string }[],
   send: (line?: string) => Promise<R>,
 ): Promise<R> {
   const fitsAddress = answers.length <= ADDRESS_ANSWERS && encodeURIComponent(JSON.stringify(answers)).length <= ADDRESS_BYTES;
   if (recipes === undefined && !answersInBody && fitsAddress) return send();
-  const result = await send(JSON.stringify({ recipes, answers }));
-  return recipes === undefined && 'status' in result && result.status === 415 ? send() : result;
+  return send(JSON.stringify({ recipes, answers }));
 }
 
 export const bodyOf = (file: Blob | string, line?: string): Blob | string =>

@@ -6,7 +6,7 @@ fullnameOverride: "" # the name of the resources; empty: derived from the releas
 
 image:
   repository: evidenced
-  tag: "" # empty: the chart's appVersion. To go back, set the release: exactly "0.6.0" gets only the options that it knows
+  tag: "" # empty: the chart's appVersion. To go back, set the previous release
   pullPolicy: "" # empty: Kubernetes' default
 imagePullSecrets: [] # [{name: registry}]
 

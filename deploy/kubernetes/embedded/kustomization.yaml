@@ -7,5 +7,4 @@ resources:
   - service.yaml
   - statefulset.yaml
   - networkpolicy.yaml
-# To go back to 0.6.0, list ../release-0.6 here too.
 # components: [../mail]

@@ -10,5 +10,4 @@ resources:
   - deployment.yaml
   - poddisruptionbudget.yaml
   - networkpolicy.yaml
-# To go back to 0.6.0, list ../release-0.6 here too.
 # components: [../mail]

@@ -47,7 +47,7 @@ struct evd_catch_up_plan {
 /** Takes an evd_job_history. The call's `state` is then an evd_catch_up_plan. */
 extern const struct evd_command evd_plan_catch_up;
 
-/** Stores the progress in an evd_job_history. Only from EVD_LEVEL_DUE_WORK on. */
+/** Stores the progress in an evd_job_history. */
 extern const struct evd_command evd_store_job_checkpoint;
 
 #endif

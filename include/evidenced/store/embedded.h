@@ -40,8 +40,8 @@ struct evd_embedded_options {
  * stands for a level (store/level.h). A version opens no format above its own.
  */
 enum {
-    EVD_EMBEDDED_FORMAT = 11,      /* only evd_store_raise_format writes it */
-    EVD_EMBEDDED_FLOOR_FORMAT = 7, /* opening creates a store in this one, or upgrades it to this one */
+    EVD_EMBEDDED_FORMAT = 11,       /* only evd_store_raise_format writes it */
+    EVD_EMBEDDED_FLOOR_FORMAT = 10, /* opening creates a store in this one, or upgrades it to this one */
     EVD_EMBEDDED_OLDEST_FORMAT = 2,
     EVD_EMBEDDED_FORMAT_ABOVE_LEVEL = 1,
     EVD_EMBEDDED_ERROR_BYTES = 512

@@ -131,7 +131,7 @@ bool evd_studies_reevaluate(struct evd_call *call, struct evd_phase_step *step);
 
 /**
  * The same sweep split into two phases, so that the phases between them need not wait for a study whose stamp is in the
- * future. `_present` skips such studies, once EVD_LEVEL_LATE_SWEEP is active. `_skipped`, whose read hook is
+ * future. `_present` skips such studies. `_skipped`, whose read hook is
  * evd_skipped_studies_read, waits for them, and does nothing if the first phase met none.
  */
 bool evd_studies_reevaluate_present(struct evd_call *call, struct evd_phase_step *step);

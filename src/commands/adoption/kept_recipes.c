@@ -1,10 +1,8 @@
 /* The recipes of a project's latest loads, so that a corrected file is read the same way again. */
 #include "commands/adoption/source.h"
-#include "evidenced/runtime/level.h"
 
 static bool keeps_recipes(const struct evd_load *load) {
-    return !load->call->options.dry_run && !evd_uuid_is_nil(load->form_version) &&
-           evd_call_level(load->call) >= EVD_LEVEL_LOAD_RECIPES;
+    return !load->call->options.dry_run && !evd_uuid_is_nil(load->form_version);
 }
 
 void evd_load_recipes_want(struct evd_load *load) {

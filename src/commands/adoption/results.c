@@ -3,11 +3,9 @@
 #include "commands/adoption/source.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/forms/cell.h"
-#include "evidenced/domain/forms/form_level.h"
 #include "evidenced/domain/forms/measure.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/records/json.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/reading.h"
 #include "evidenced/synthesis/domain/imported/answers.h"
 #include "evidenced/synthesis/domain/imported/domains.h"
@@ -98,7 +96,9 @@ static bool takes_results(const struct evd_definition *form) {
 static bool takes_fractional_sizes(const struct evd_definition *form) {
     const struct evd_form_version *version = evd_definition_version(form);
     for (size_t i = 0; i < version->questions.count; i++)
-        if (evd_question_takes_fractional_size(&version->questions.items[i])) return true;
+        if (version->questions.items[i].measures.value == EVD_MEASURE_PARTICIPANTS &&
+            version->questions.items[i].kind.value == EVD_QUESTION_DECIMAL)
+            return true;
     return false;
 }
 
@@ -195,7 +195,7 @@ static struct evd_review_file file_of(const struct evd_load *load, bool keeps_wh
         .choices = (void *)choices.bytes,
         .choice_count = choices.size_bytes / sizeof(struct evd_imported_choice),
         .recipes = given->recipes,
-        .takes_correlated_rows = evd_call_level(call) >= EVD_LEVEL_METHODS,
+        .takes_correlated_rows = true,
         .takes_fractional_sizes = load->form != NULL && takes_fractional_sizes(load->form),
         .takes_observational_designs = design != NULL && evd_question_find_option(design, EVD_TEXT("cohort")) != NULL,
         .takes_covariates = load->form != NULL && question_measuring(load->form, EVD_MEASURE_ADJUSTED_FOR) != NULL,

@@ -6,7 +6,6 @@
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/external_additions.h"
 #include "evidenced/domain/studies/study.h"
-#include "evidenced/runtime/level.h"
 
 static struct evd_adoption_fit refused(const char *message) {
     return (struct evd_adoption_fit){.refusal = evd_text_from(message)};
@@ -101,9 +100,6 @@ struct evd_adoption_fit evd_adopted_session_fit(const struct evd_adoption *adopt
                        "out, and enter its answers in the form.");
     if (!evd_adopted_session_has_version(session)) return fit_of_new_reviewer(adoption, study, session);
     const struct evd_form_session *stored = session->stored;
-    if (evd_call_level(adoption->call) < EVD_LEVEL_ADDITIONS) /* level 6 would write a first version over it */
-        return refused(
-            "This reviewer has filled in this form. A file can add to it once the server's upgrade is activated.");
     if (!evd_session_has_place(stored) || stored->is_set_aside || stored->conflicts.count > 0 ||
         !evd_uuid_equal(stored->study, study->base.id))
         return refused("This reviewer's form for this study is withdrawn, has conflicting answers, or came from a "
@@ -127,9 +123,6 @@ struct evd_adoption_fit evd_adopted_session_fit(const struct evd_adoption *adopt
     if (content.conflict_count > 0)
         return refused_at(adoption, content.conflicts->question, "This reviewer would have two different answers.");
     if (content.all_pins.count > EVD_LIMIT_PINS) return refused("This reviewer's form would have too many answers.");
-    if (session->sought != NULL && evd_call_level(adoption->call) < EVD_LEVEL_PARTIAL_LOADS)
-        return refused("This row lacks an outcome or question that was added to the form later. A file can answer "
-                       "only some of those once the server's upgrade is activated.");
     if (content.count > 0 && !content.is_complete && evd_adopted_session_counts(adoption, session))
         return fit_of_incomplete(adoption, &content);
     if (evd_loaded_answers_add_unlisted_outcome(adoption->definition, own, loaded, arena))

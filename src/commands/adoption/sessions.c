@@ -7,7 +7,6 @@
 #include "evidenced/domain/studies/external_instances.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/revisions.h"
 
 static evd_uuid session_id(const struct evd_adoption *adoption, const struct evd_study *study, evd_uuid reviewer) {
@@ -265,7 +264,7 @@ void evd_adopted_session_write(const struct evd_adoption *adoption, const struct
         evd_study_adopt_untaken(study, &session->values[i], adoption->state->form, call->now_ms, evd_call_arena(call));
     evd_adopted_values_remove(adoption, study, session->values->reviewer);
     if (evd_adopted_session_has_version(session) && content.count == 0) return;
-    const bool stays_settled = evd_call_level(call) >= EVD_LEVEL_IDS && evd_adopted_session_counts(adoption, session) &&
+    const bool stays_settled = evd_adopted_session_counts(adoption, session) &&
                                evd_task_state_of(study, adoption->state->form) == EVD_TASK_RECONCILED;
     for (size_t i = 0; i < content.count; i++)
         content.pins[i].revision = write_answer(adoption, adopted, content.positions[i], &content.answers[i]);

@@ -3,7 +3,6 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/records/level.h"
 #include "evidenced/runtime/blinding.h"
 #include "evidenced/workflow/discussion.h"
 #include "evidenced/workflow/study_update.h"
@@ -130,7 +129,7 @@ static void remove_derive(struct evd_call *call) {
 
 #define MESSAGE_COMMAND(command_name, tail)                                                                            \
     .name = (command_name), .method = EVD_COMMAND_POST, .path = "/v1/projects/{project}/studies/{study}" tail,         \
-    .needs = EVD_CAN_READ, .commit = EVD_COMMIT_TXN, .scope = EVD_WRITES_TAGS, .level = EVD_LEVEL_DISCUSSION,          \
+    .needs = EVD_CAN_READ, .commit = EVD_COMMIT_TXN, .scope = EVD_WRITES_TAGS,                                         \
     .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES, .answer = &evd_type_message_receipt
 
 const struct evd_command evd_command_write_message = {

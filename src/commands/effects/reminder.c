@@ -3,7 +3,6 @@
 #include "commands/support.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/records/level.h"
 #include "evidenced/workflow/definition.h"
 
 struct reminder {
@@ -46,7 +45,6 @@ static void remind_derive(struct evd_call *call) {
 const struct evd_command evd_command_remind_member = {
     EVD_DEFINITION_COMMAND("RemindMember", "/reminders", reminder_request, record_receipt),
     .commit = EVD_COMMIT_TXN,
-    .level = EVD_LEVEL_REMINDERS,
     .read = remind_read,
     .refuse = remind_refuse,
     .derive = remind_derive,

@@ -2,7 +2,6 @@
 #include "commands/support.h"
 #include "evidenced/domain/studies/file.h"
 #include "evidenced/effects/notice.h"
-#include "evidenced/runtime/level.h"
 
 static void check_read(struct evd_call *call) {
     EVD_WANT(call, STUDY_FILE, call->ids.file, &call->state);
@@ -37,8 +36,7 @@ static void check_derive(struct evd_call *call) {
         file.checked_by = call->caller;
         file.checked_at = call->now_ms;
         EVD_REPLACE_RECORD(call, study_file, &file);
-        if (file.check.value == EVD_FILE_FLAGGED && evd_call_level(call) >= EVD_LEVEL_REMINDERS)
-            evd_notify_flagged_file(call, &file);
+        if (file.check.value == EVD_FILE_FLAGGED) evd_notify_flagged_file(call, &file);
     }
     evd_receipt_of_record(call, &file.base);
 }

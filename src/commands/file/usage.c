@@ -11,8 +11,6 @@
 
 #include "commands/support.h"
 #include "evidenced/domain/studies/file.h"
-#include "evidenced/records/level.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/file.h"
 
 enum { USUAL_UNATTACHED = 64 };
@@ -40,8 +38,7 @@ static void add_to_total(struct evd_call *call, const struct evd_upload_usage *u
 
 void evd_upload_usage_add(struct evd_call *call, const struct evd_upload_usage *usage,
                           struct evd_file_content *content) {
-    /* Release 0.6.0 conflicts only with uploads that write the total. */
-    bool is_private = evd_call_level(call) >= EVD_LEVEL_PARALLEL_UPLOADS && evd_file_content_is_announced(content) &&
+    bool is_private = evd_file_content_is_announced(content) &&
                       evd_file_limit_has_room_for(call->file_limits.project_bytes, usage->used_bytes, usage->unattached,
                                                   usage->unattached_count);
     if (is_private)

@@ -5,7 +5,6 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/review.h"
@@ -112,10 +111,8 @@ static void comparison_read(struct evd_call *call) {
     const struct evd_gold_task *task = evd_task_find(state->study, call->ids.form);
     EVD_WANT(call, RECONCILIATION_VERSION, task->saved, &state->saved);
     state->current = evd_task_inputs_read(call, state->study, call->ids.form);
-    struct evd_resolution_basis shown = {.inputs = state->current,
-                                         .by_value = true,
-                                         .scores_all = true,
-                                         .by_outcome = evd_call_level(call) >= EVD_LEVEL_IDS};
+    struct evd_resolution_basis shown = {
+        .inputs = state->current, .by_value = true, .scores_all = true, .by_outcome = true};
     if (task->claim != NULL && evd_uuid_equal(task->claim->editor, call->caller)) shown = evd_task_basis(task);
     state->comparison = evd_task_comparison_read(call, state->study, state->form);
     state->comparison.rules = evd_basis_rules(&shown);

@@ -4,7 +4,6 @@
 #include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/records/list.h"
 #include "evidenced/records/placed_id.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/glossary.h"
 #include "evidenced/workflow/gold_state.h"
 #include "evidenced/workflow/lineage.h"
@@ -67,8 +66,7 @@ static void read_lineage(struct evd_call *call, struct evd_gold_publication *pub
  */
 static evd_uuid read_settled(struct evd_call *call, const struct evd_task_reads *read, struct evd_uuids inputs) {
     const evd_uuid form = read->task->form;
-    if (evd_call_level(call) < EVD_LEVEL_IDS || evd_additions_under_way_read(call, read->study, form) == 0)
-        return evd_task_fingerprint(read->study, form);
+    if (evd_additions_under_way_read(call, read->study, form) == 0) return evd_task_fingerprint(read->study, form);
     return evd_task_has_inputs(call, read->study, read->form, inputs) ? evd_task_interim_fingerprint(read->study, form)
                                                                       : evd_task_unsettled(form);
 }

@@ -1,8 +1,6 @@
 /* Taking, assigning and releasing a task, and requesting a review. */
 #include "commands/gold/gold.h"
 
-#include "evidenced/runtime/level.h"
-
 enum { DEFAULT_ASSIGNMENT_MINUTES = 7 * 24 * 60, NEXT_PAGE = 64 };
 enum { NEXT_BUDGET = 8192, STUDY_COST = 64 }; /* the work that one Next may do, in entries read */
 
@@ -123,9 +121,8 @@ static void start_read(struct evd_call *call) {
     state->read = evd_task_read(call);
     if (state->read.study == NULL) return;
     state->inputs = evd_task_inputs_read(call, state->read.study, call->ids.form);
-    /* No such correction while an older daemon may run, which would take it for a comparison of the additions. */
-    state->awaits_additions = evd_additions_under_way_read(call, state->read.study, call->ids.form) > 0 &&
-                              (evd_call_level(call) < EVD_LEVEL_IDS || !may_correct(call, state));
+    state->awaits_additions =
+        evd_additions_under_way_read(call, state->read.study, call->ids.form) > 0 && !may_correct(call, state);
 }
 
 static struct evd_outcome start_refuse(struct evd_call *call) {
@@ -144,12 +141,11 @@ static void start_derive(struct evd_call *call) {
     if (task != NULL) task->claim = evd_editor_claim_new(call->caller, call->now_ms, evd_call_arena(call));
     if (task != NULL && renewed_generation(call) == 0) {
         task->generation++;
-        const bool by_outcome = evd_call_level(call) >= EVD_LEVEL_IDS;
-        if (!task->scores_all || task->by_outcome != by_outcome || !evd_uuids_match(state->inputs, task->inputs))
+        if (!task->scores_all || !task->by_outcome || !evd_uuids_match(state->inputs, task->inputs))
             task->inputs_since = task->generation;
         task->inputs = state->inputs;
         task->scores_all = true;
-        task->by_outcome = by_outcome;
+        task->by_outcome = true;
     }
     evd_task_write(call, &state->read, 0);
 }

@@ -21,7 +21,6 @@ operations:
     description: |
       The questions of a template can be sent to CreateForm as they are. The form for a kind of review is the questions of its
       sections, with each section's title as the `section` of its first question. Personal tokens may call it.
-      Until an upgrade is activated, it leaves out the questions and options that a form may not have yet.
     response:
       items: [{id: outcomes, name: Outcomes, description: List your outcomes once., questions: [{id: arm, label: Arms, kind: unit, measures: arm}]}]
       reviewKinds: [{id: trials, name: Trials, description: A table for each outcome., usualFormat: events, sections: [{title: Arms and results, templateId: outcomes}]}]
@@ -157,7 +156,7 @@ types:
     names: {roles: role}
   form_templates:
     description: What new forms and projects start from.
-    members: {items: The templates. Their question ids let them be combined., reviewKinds: The forms of new projects., tools: The appraisal tools that a form can take. Absent until an upgrade is activated., exclusionReasons: The reasons of a new project's screening stages.}
+    members: {items: The templates. Their question ids let them be combined., reviewKinds: The forms of new projects., tools: The appraisal tools that a form can take., exclusionReasons: The reasons of a new project's screening stages.}
   form_template:
     description: A template for a form.
     members: {id: The template's id., name: Its name., description: What it is for., guidance: "Of a risk-of-bias tool: where its guidance is published.", questions: Its questions., toolId: The appraisal tool whose items are among them.}

@@ -7,7 +7,6 @@
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/memberships.h"
 #include "evidenced/workflow/protocol_write.h"
 #include "evidenced/workflow/workload.h"
@@ -85,7 +84,7 @@ void evd_project_insert(struct evd_call *call, struct evd_project *project, stru
     project->created_at = call->now_ms;
     project->enrolled = true;
     project->is_strict = true;
-    project->has_keys_as_ids = evd_call_level(call) >= EVD_LEVEL_FINDING_KEYS;
+    project->has_keys_as_ids = true;
     EVD_INSERT_RECORD(call, project, project);
     struct evd_membership *membership = membership_new(call, project, call->caller, roles);
     EVD_INSERT_RECORD(call, membership, membership);

@@ -1,9 +1,7 @@
 #include "commands/project/templates.h"
 
 #include "evidenced/domain/appraisal_tools/catalogue.h"
-#include "evidenced/domain/forms/form_level.h"
 #include "evidenced/records/json.h"
-#include "evidenced/runtime/level.h"
 
 #include <assert.h>
 
@@ -33,13 +31,7 @@ static void add_to_section(struct evd_template_section *section, const struct ev
     section->questions.count = evd_catalogue_tool_questions(tool, section->unit, arena, section->questions.items);
 }
 
-static void forget_edition(struct evd_catalogue_tool *shipped) {
-    shipped->tool->edition = (struct evd_text){0};
-    for (size_t i = 0; i < shipped->items.count; i++)
-        shipped->items.items[i].item_code = (struct evd_text){0};
-}
-
-static void add_tools(struct evd_form_templates *templates, int level, struct evd_arena *arena) {
+static void add_tools(struct evd_form_templates *templates, struct evd_arena *arena) {
     const struct evd_tool_catalogue catalogue = evd_tool_catalogue_load(arena);
     for (size_t i = 0; i < templates->items.count; i++) {
         struct evd_form_template *each = &templates->items.items[i];
@@ -53,37 +45,17 @@ static void add_tools(struct evd_form_templates *templates, int level, struct ev
             if (each->tool_id.size_bytes > 0)
                 add_to_section(each, evd_tool_catalogue_find(&catalogue, each->tool_id), arena);
     }
-    if (level < EVD_LEVEL_APPRAISAL) return;
-    for (size_t i = 0; level < EVD_LEVEL_EDITIONS && i < catalogue.tools.count; i++)
-        forget_edition(&catalogue.tools.items[i]);
     templates->tools.items = catalogue.tools.items;
     templates->tools.count = catalogue.tools.count;
 }
 
-static void keep_usable(struct evd_form_templates *templates, int level) {
-    for (size_t i = 0; i < templates->items.count; i++) {
-        struct evd_form_template *each = &templates->items.items[i];
-        each->questions.count = evd_questions_keep_usable(each->questions.items, each->questions.count, level);
-    }
-    for (size_t i = 0; i < templates->review_kinds.count; i++) {
-        const struct evd_review_kind *kind = &templates->review_kinds.items[i];
-        for (struct evd_template_section *each = kind->sections.items;
-             each < kind->sections.items + kind->sections.count; each++) {
-            each->questions.count = evd_questions_keep_usable(each->questions.items, each->questions.count, level);
-            each->replacements.count =
-                evd_questions_keep_usable(each->replacements.items, each->replacements.count, level);
-        }
-    }
-}
-
-const struct evd_form_templates *evd_form_templates_load(int level, struct evd_arena *arena) {
+const struct evd_form_templates *evd_form_templates_load(struct evd_arena *arena) {
     struct evd_form_templates *templates = EVD_NEW(arena, struct evd_form_templates);
     struct evd_json_fault fault;
     const struct json_t *json = evd_json_parse((struct evd_text){(const char *)data, sizeof data}, arena, &fault);
     bool is_read = json != NULL && evd_json_read(&evd_type_form_templates, json, arena, templates, &fault);
     assert(is_read);
-    add_tools(templates, level, arena);
-    keep_usable(templates, level);
+    add_tools(templates, arena);
     return templates;
 }
 
@@ -96,8 +68,7 @@ const struct evd_form_template *evd_form_template_get(const struct evd_form_temp
 }
 
 static void list_derive(struct evd_call *call) {
-    evd_call_receipt(call, &evd_type_form_templates,
-                     evd_form_templates_load(evd_call_level(call), evd_call_arena(call)));
+    evd_call_receipt(call, &evd_type_form_templates, evd_form_templates_load(evd_call_arena(call)));
 }
 
 const struct evd_command evd_command_list_form_templates = {

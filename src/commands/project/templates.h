@@ -4,8 +4,8 @@
 
 #include "commands/support.h"
 
-/** In the arena, without what a form may not have at this level of the store. */
-const struct evd_form_templates *evd_form_templates_load(int level, struct evd_arena *arena);
+/** Allocated in the arena. */
+const struct evd_form_templates *evd_form_templates_load(struct evd_arena *arena);
 
 /** The template with this id, which must exist. */
 const struct evd_form_template *evd_form_template_get(const struct evd_form_templates *templates, struct evd_text id);

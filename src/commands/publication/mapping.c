@@ -8,7 +8,6 @@
 #include "evidenced/domain/forms/form_change.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/answer_heads.h"
 #include "evidenced/workflow/revisions.h"
 
@@ -150,19 +149,14 @@ bool evd_mapped_gold_reopen(struct evd_call *call, struct evd_phase_step *step) 
     const struct batch *batch = step->reads;
     size_t deferred = 0;
     if (batch == NULL) return true;
-    /*
-     * Nil leaves the task to a reconciler. That is needed while an older daemon may run, because its bulk approval
-     * would not map the options in a reconciler's choices.
-     */
-    const evd_uuid unsettled =
-        evd_call_level(call) >= EVD_LEVEL_DUTIES ? evd_task_unsettled(change->head) : evd_uuid_nil();
     for (size_t i = 0; i < batch->update_count; i++) {
         const struct evd_study_update *update = &batch->updates[i];
         if (update->before->bulk_lock != NULL || evd_sweep_note_future(call, step, update->before)) {
             deferred++;
             continue;
         }
-        evd_task_change(update->study, change->head, evd_call_arena(call))->settled_for = unsettled;
+        evd_task_change(update->study, change->head, evd_call_arena(call))->settled_for =
+            evd_task_unsettled(change->head);
         update->study->maintenance_sequence++;
         evd_study_update_write(call, update);
     }

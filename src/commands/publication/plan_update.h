@@ -1,9 +1,7 @@
 /*
  * What a form's publication changes in the stored analyses.
  *
- * If the new version adds a risk-of-bias tool, analyses that have no form for their risk of bias get this one. If it
- * renames an outcome while daemons of release 0.6.0 may still run, the new name is written into the analyses, because
- * that release finds results by name.
+ * If the new version adds a risk-of-bias tool, analyses that have no form for their risk of bias get this one.
  */
 #ifndef EVIDENCED_SRC_COMMANDS_PUBLICATION_PLAN_UPDATE_H
 #define EVIDENCED_SRC_COMMANDS_PUBLICATION_PLAN_UPDATE_H

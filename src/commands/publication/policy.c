@@ -11,7 +11,6 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/memberships.h"
 
 struct evd_publication_policy *evd_policy_with_defaults(struct evd_call *call,
@@ -24,8 +23,7 @@ struct evd_publication_policy *evd_policy_with_defaults(struct evd_call *call,
     else
         policy->completed = evd_name_of(evd_form_suggested_policy(before, after));
     if (policy->asks_additions_presence != EVD_GIVEN)
-        policy->asks_additions = policy->completed.value == EVD_KEEP_COUNTED &&
-                                 evd_call_level(call) >= EVD_LEVEL_ADDITIONS && evd_form_has_additions(before, after);
+        policy->asks_additions = policy->completed.value == EVD_KEEP_COUNTED && evd_form_has_additions(before, after);
     return policy;
 }
 
@@ -46,7 +44,7 @@ struct evd_outcome evd_policy_refuse_additions(struct evd_call *call, const stru
     if (policy == NULL || !policy->asks_additions) return evd_ok();
     if (publication->head->form == NULL || policy->completed.value != EVD_KEEP_COUNTED)
         return evd_invalid(call, "/policy/askAdditions", EVD_ERROR_ADDITIONS_NOT_ASKABLE);
-    return evd_call_require_level(call, EVD_LEVEL_ADDITIONS);
+    return evd_ok();
 }
 
 struct evd_version_policy *evd_policy_set(struct evd_call *call, const struct evd_publication *publication, int64_t seq,

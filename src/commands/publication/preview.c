@@ -10,7 +10,6 @@
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/runtime/level.h"
 
 /* A preview's digest stands for the head's version, which changes when the draft is edited or previewed again. */
 static evd_uuid digest_of(const struct evd_record *head) {
@@ -125,7 +124,7 @@ static void preview_read(struct evd_call *call) {
     state->publication = evd_publication_read(call, evd_uuid_nil());
     const struct evd_head *head = state->publication->head;
     if (head != NULL && head->form != NULL) state->next = evd_next_version_read(call, head->form);
-    if (evd_call_level(call) >= EVD_LEVEL_RECHECKS) state->criteria = evd_published_criteria_read(call, head);
+    state->criteria = evd_published_criteria_read(call, head);
 }
 
 static struct evd_outcome preview_refuse(struct evd_call *call) {

@@ -59,10 +59,7 @@ struct evd_publication_policy *evd_policy_with_defaults(struct evd_call *call,
 void evd_policy_read(struct evd_call *call, struct evd_publication *publication,
                      const struct evd_publication_policy *policy);
 
-/**
- * Refuse a policy that asks for additions if it is a profile's, if it stops counting earlier sessions, or if the
- * upgrade that introduced additions is not activated yet. `policy` may be NULL.
- */
+/** Refuse a policy that asks for additions if it is a profile's, or stops counting earlier sessions. It may be NULL. */
 struct evd_outcome evd_policy_refuse_additions(struct evd_call *call, const struct evd_publication *publication,
                                                const struct evd_publication_policy *policy);
 

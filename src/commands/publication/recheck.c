@@ -3,7 +3,6 @@
 
 #include "commands/publication/publication.h"
 #include "evidenced/domain/screening/screening.h"
-#include "evidenced/runtime/level.h"
 
 const struct evd_profile_version *evd_published_criteria_read(struct evd_call *call, const struct evd_head *head) {
     const struct evd_profile_version *version;
@@ -21,8 +20,7 @@ struct evd_outcome evd_recheck_refuse(struct evd_call *call, const struct evd_pr
     size_t count;
     const struct evd_recheck_count *offered = evd_rechecks_offered(published->definition, evd_call_arena(call), &count);
     for (size_t i = 0; i < count; i++)
-        if (evd_rechecks_equal(offered[i].recheck, policy->recheck))
-            return evd_call_require_level(call, EVD_LEVEL_RECHECKS);
+        if (evd_rechecks_equal(offered[i].recheck, policy->recheck)) return evd_ok();
     bool of_inclusions = policy->recheck->verdict.value == EVD_VERDICT_INCLUDE;
     return evd_invalid(call, "/policy/recheck/reason",
                        of_inclusions ? EVD_ERROR_REASON_NOT_ALLOWED : EVD_ERROR_UNKNOWN_REASON);

@@ -2,7 +2,6 @@
 #include "commands/reading/reading.h"
 
 #include "evidenced/records/keys.h"
-#include "evidenced/records/level.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/forms.h"
 
@@ -10,9 +9,8 @@
 
 #define READING_COMMAND(command_name, command_path, request_type, receipt_type)                                        \
     .name = (command_name), .method = EVD_COMMAND_POST, .path = (command_path), .needs = EVD_CAN_SEE_OTHERS,           \
-    .commit = EVD_COMMIT_TXN, .scope = EVD_WRITES_READINGS, .level = EVD_LEVEL_READINGS,                               \
-    .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES, .request = &evd_type_##request_type,                             \
-    .answer = &evd_type_##receipt_type
+    .commit = EVD_COMMIT_TXN, .scope = EVD_WRITES_READINGS, .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES,          \
+    .request = &evd_type_##request_type, .answer = &evd_type_##receipt_type
 
 void evd_path_run_read(struct evd_call *call, struct evd_path_run *at) {
     EVD_WANT(call, MODEL_RUN, call->ids.run, &at->run);

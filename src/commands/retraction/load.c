@@ -8,7 +8,6 @@
 #include "evidenced/formats/references/retraction_watch.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/job.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/pacing.h"
 
 enum { READER_ARENA, PART_ROWS = 2000, PART_SHARDS = 128, DATE_BYTES = 10 };
@@ -99,11 +98,8 @@ static void load_read(struct evd_call *call) {
 static bool open_reader(struct evd_call *call, struct load *load, struct evd_table_refusal *ret_refusal) {
     char now[EVD_TIME_TEXT_BYTES + 1];
     evd_time_format(call->now_ms, now);
-    if (!evd_retraction_reader_open(call->body, evd_file_options(call).eviction, (struct evd_text){now, DATE_BYTES},
-                                    &call->parts.arenas[READER_ARENA], &load->reader, ret_refusal))
-        return false;
-    if (evd_call_level(call) < EVD_LEVEL_NOTICE_DETAILS) evd_retraction_reader_omit_details(load->reader);
-    return true;
+    return evd_retraction_reader_open(call->body, evd_file_options(call).eviction, (struct evd_text){now, DATE_BYTES},
+                                      &call->parts.arenas[READER_ARENA], &load->reader, ret_refusal);
 }
 
 static void read_rows(struct evd_call *call, struct load *load) {

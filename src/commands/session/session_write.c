@@ -9,7 +9,6 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/blinding.h"
-#include "evidenced/runtime/level.h"
 
 /* Writes the session's record, which points to the new version. Inserts it unless an autosave or a version has. */
 static struct evd_form_session *write_session(struct evd_call *call, const struct evd_session_reads *read,
@@ -155,17 +154,12 @@ static int64_t write_draft(struct evd_call *call, const struct evd_session_reads
     return draft->etag;
 }
 
-/*
- * Does a reconciled task stay reconciled, because this version only supplies additions? Not while an older daemon may
- * run, which would count such a task as waiting.
- */
-static bool keeps_task_settled(const struct evd_call *call, const struct evd_session_reads *read,
-                               const struct evd_session_outcome *outcome) {
+/* Does a reconciled task stay reconciled, because this version only supplies additions? */
+static bool keeps_task_settled(const struct evd_session_reads *read, const struct evd_session_outcome *outcome) {
     const struct evd_requested_review *successor = evd_task_successor(read->update->study, read->form->base.id);
     const bool only_adds =
         outcome->only_adds || (successor != NULL && evd_uuid_equal(successor->reviewer, read->author));
-    return only_adds && evd_task_state_of(read->update->study, read->form->base.id) == EVD_TASK_RECONCILED &&
-           evd_call_level(call) >= EVD_LEVEL_IDS;
+    return only_adds && evd_task_state_of(read->update->study, read->form->base.id) == EVD_TASK_RECONCILED;
 }
 
 static int64_t write_study(struct evd_call *call, const struct evd_session_reads *read,
@@ -173,7 +167,7 @@ static int64_t write_study(struct evd_call *call, const struct evd_session_reads
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_study *study = read->update->study;
     const struct evd_form_summary *entry = read->summary;
-    const bool stays_settled = keeps_task_settled(call, read, outcome);
+    const bool stays_settled = keeps_task_settled(read, outcome);
     evd_step_note_work(study, session->form, evd_call_work_start(call, read->author), arena);
     if (evd_study_counts_session(study, session)) entry = evd_summary_put_session(entry, read->form, session, arena);
     study->summary = evd_summary_with(study->summary, read->form, entry, arena);

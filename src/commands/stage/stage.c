@@ -9,7 +9,6 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/forms.h"
 #include "evidenced/workflow/settings.h"
@@ -276,8 +275,7 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     if (change->clears_unknown_member) return evd_invalid(call, "/clear", EVD_ERROR_NOT_CLEARABLE);
     if (request->second_votes_first && change->profile == NULL)
         return evd_invalid(call, "/secondVotesFirst", EVD_ERROR_STAGE_WITHOUT_PROFILE);
-    if (request->second_votes_first) outcome = evd_call_require_level(call, EVD_LEVEL_SECOND_VOTES);
-    if (outcome.code == EVD_OK) outcome = evd_bulk_lock_refuse_project(call);
+    outcome = evd_bulk_lock_refuse_project(call);
     if (outcome.code == EVD_OK) outcome = refuse_bindings(call, change);
     if (outcome.code == EVD_OK)
         outcome = evd_chain_refuse_gap(call, change->workflow, change->settings.stage, &change->settings);

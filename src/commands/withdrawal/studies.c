@@ -3,7 +3,6 @@
 #include "commands/withdrawal/withdrawal.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/additions.h"
-#include "evidenced/runtime/level.h"
 
 #include <assert.h>
 
@@ -203,11 +202,10 @@ static struct evd_outcome read_retractions(struct evd_call *call, struct item *i
     return evd_ok();
 }
 
-/* The form version at which the member stopped. 0 while an older daemon may run: the successor does the whole form. */
+/* The form version at which the member stopped. */
 static int64_t read_after_seq(struct evd_call *call, const struct evd_study *study, evd_uuid form, evd_uuid member) {
     const struct evd_requested_review *review = evd_task_find(study, form)->review;
     const struct evd_form_session *session;
-    if (evd_call_level(call) < EVD_LEVEL_DUTIES) return 0;
     if (review != NULL && review->after_seq > 0) return review->after_seq;
     EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, form, member), &session);
     evd_reader_fetch(call);

@@ -7,7 +7,6 @@
 #include "commands/project/members.h"
 #include "evidenced/domain/people/authority.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/workload.h"
 
 #include <assert.h>
@@ -194,10 +193,7 @@ static struct evd_outcome release_refuse(struct evd_call *call) {
     if (has_successor && (!evd_authority_has(state->successor, EVD_CAN_EXTRACT) ||
                           evd_uuid_equal(request->successor, membership->investigator)))
         return evd_invalid(call, "/successorId", EVD_ERROR_NOT_A_REVIEWER);
-    struct evd_outcome stale = evd_member_refuse_stale(call, membership, request->base);
-    if (stale.code != EVD_OK) return stale;
-    /* An older daemon would finish the operation without asking the successor. */
-    return evd_call_require_level(call, has_successor ? EVD_LEVEL_IDS : EVD_LEVEL_LEAVING);
+    return evd_member_refuse_stale(call, membership, request->base);
 }
 
 static void release_derive(struct evd_call *call) {

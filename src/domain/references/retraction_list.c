@@ -87,13 +87,12 @@ void evd_retraction_file_add(struct evd_retraction_file *file, struct evd_listed
                              struct evd_arena *scratch) {
     const evd_uuid doi = evd_listed_paper(EVD_IDENTITY_DOI, paper->doi),
                    pmid = evd_listed_paper(EVD_IDENTITY_PMID, paper->pmid);
-    if (file->omits_details) notice.is_replaced = notice.is_date_unknown = false;
     notice.date = kept(notice.date, EVD_LIMIT_NAME_BYTES, arena);
     notice.doi = kept(notice.doi, EVD_LIMIT_NAME_BYTES, arena);
     add_entry(file, doi, (struct evd_file_notice){.notice = notice, .is_counted = true}, arena);
-    if (!file->omits_details) notice.paper_doi = kept(paper->doi, EVD_LIMIT_NAME_BYTES, arena);
+    notice.paper_doi = kept(paper->doi, EVD_LIMIT_NAME_BYTES, arena);
     add_entry(file, pmid, (struct evd_file_notice){.notice = notice, .is_counted = evd_uuid_is_nil(doi)}, arena);
-    if (!file->omits_details) add_title(file, notice, paper, arena, scratch);
+    add_title(file, notice, paper, arena, scratch);
     file->rows++;
     file->unidentified += evd_uuid_is_nil(doi) && evd_uuid_is_nil(pmid);
     evd_uuid_map_put(file->records, record_key(&notice), file);

@@ -240,10 +240,6 @@ enum evd_table_next evd_retraction_reader_advance(struct evd_retraction_reader *
     return EVD_TABLE_ROW;
 }
 
-void evd_retraction_reader_omit_details(struct evd_retraction_reader *reader) {
-    reader->file.omits_details = true;
-}
-
 const struct evd_retraction_file *evd_retraction_reader_file(const struct evd_retraction_reader *reader) {
     return &reader->file;
 }

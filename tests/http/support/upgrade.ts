@@ -21,14 +21,12 @@ export const before = (end: Release) => releases.slice(0, releases.indexOf(end))
 /** The level of this build, once it is activated. */
 export const level = 10;
 /** The lowest level at which this build writes. A new store with a hold has it. */
-export const floor = 6;
+export const floor = 9;
 /** Of a store that the release has activated. */
 export const levelOf = (release: Release) => releases.indexOf(release) + 1;
 
-/** These have the floor's level, so only they show that what needs level 7 waits. */
-export const floorLevel: readonly Release[] = ['0.6.0'];
 /** These run beside this build, and one can go back to them, until the activation. */
-export const compatible = since('0.6.0');
+export const compatible = since('0.9.0');
 export const incompatible = releases.filter((release) => !compatible.includes(release));
 
 /** No other test has used this database, so it has none of this build's indexes. */
@@ -44,29 +42,18 @@ export function unusedDatabase(): { database: string; store: string } {
 type Start = { daemon: Daemon; release: Release; database: string; context: TestContext };
 type Options = {
   from?: readonly Release[];
-  /** The test begins before the activation, so it is repeated from the release of the floor's level. */
-  pending?: boolean;
-  /** The release, 0.7.0 or later, starts with a hold, so its store has the floor's level. */
+  /** The release, 0.7.0 or later, starts with a hold, so its store has that release's floor level. */
   held?: boolean;
   skip?: boolean;
   timeout?: number;
 };
 
-/**
- * UPGRADE_ONLY=level omits what a run from the newest release covers. It keeps the tests that do not run from it, and the
- * pending ones, because only a release of `floorLevel` fails on a record of level 7.
- */
-function isSelected(from: readonly Release[], pending: boolean): boolean {
-  return process.env['UPGRADE_ONLY'] !== 'level' || pending || !from.includes(releases.at(-1)!);
-}
-
 /** Defines one test for each release in `from`, by default all. UPGRADE_FROM narrows them for a run. */
 export function testUpgrade(
   name: string,
-  { from = releases, pending = false, held = false, skip = false, ...options }: Options,
+  { from = releases, held = false, skip = false, ...options }: Options,
   run: (start: Start) => Promise<void>,
 ): void {
-  if (!isSelected(from, pending)) return;
   const chosen: readonly string[] = process.env['UPGRADE_FROM']?.split(' ') ?? releases;
   for (const release of from.filter((one) => chosen.includes(one))) {
     const directory = join(process.env['RELEASES_DIR'] ?? 'build/released', release);

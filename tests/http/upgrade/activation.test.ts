@@ -43,7 +43,7 @@ const run = (released: string, ...flags: string[]) =>
 
 testUpgrade(
   'a held store goes back and forth, until it is activated',
-  { from: compatible, pending: true },
+  { from: compatible },
   async ({ daemon, release }) => {
     const released = daemon.released!;
     const review = await Review.ready(daemon, 20);
@@ -66,7 +66,7 @@ testUpgrade(
   },
 );
 
-testUpgrade('without a hold, the store is activated after the delay', { pending: true }, async ({ daemon }) => {
+testUpgrade('without a hold, the store is activated after the delay', {}, async ({ daemon }) => {
   const released = daemon.released!;
   const review = await Review.ready(daemon, 3);
   await upgrade(daemon);
@@ -79,7 +79,7 @@ testUpgrade('without a hold, the store is activated after the delay', { pending:
 
 testUpgrade(
   'the release loads a dump that was made before the activation',
-  { from: compatible, pending: true },
+  { from: compatible },
   async ({ daemon }) => {
     const released = daemon.released!;
     const review = await Review.ready(daemon, 3);
@@ -95,7 +95,7 @@ testUpgrade(
 
 testUpgrade(
   'the release restores a backup that was made before the activation, and no later one',
-  { from: compatible, pending: true, skip: onMongoDB },
+  { from: compatible, skip: onMongoDB },
   async ({ daemon }) => {
     const released = daemon.released!;
     const data = dataOf(daemon);
@@ -119,9 +119,9 @@ testUpgrade(
 );
 
 testUpgrade(
-  'a release that was never activated keeps its level and its hold',
+  'a store that was never activated rises to the floor, and keeps its hold',
   { from: since('0.7.0'), held: true },
-  async ({ daemon }) => {
+  async ({ daemon, release }) => {
     const released = daemon.released!;
     const review = await Review.ready(daemon, 3);
     const { heldAt } = await upgradeOf(daemon);
@@ -133,32 +133,26 @@ testUpgrade(
     assert.deepEqual(await upgradeOf(daemon), held);
     await save(review);
 
+    if (!compatible.includes(release)) return;
     await replace(daemon, released);
     assert.equal((await upgradeOf(daemon)).storeLevel, floor);
     assert.equal((await verified(review))['versions'], 1);
   },
 );
 
-testUpgrade(
-  'responses give the level of the store',
-  { from: compatible, pending: true },
-  async ({ daemon, release }) => {
-    const { admin, path } = await Review.create(daemon);
-    const stated = async () => {
-      const { headers } = await admin.get(path);
-      return [headers.get('upgrade-status'), Number(headers.get('store-level'))];
-    };
-    await upgrade(daemon);
-    assert.deepEqual(await stated(), ['pending', levelOf(release)]);
-    await activate(daemon);
-    assert.deepEqual(await stated(), ['activated', level]);
-  },
-);
+testUpgrade('responses give the level of the store', { from: compatible }, async ({ daemon, release }) => {
+  const { admin, path } = await Review.create(daemon);
+  const stated = async () => Number((await admin.get(path)).headers.get('store-level'));
+  await upgrade(daemon);
+  assert.equal(await stated(), levelOf(release));
+  await activate(daemon);
+  assert.equal(await stated(), level);
+});
 
 // It refuses a store with any collection that it does not know.
 testUpgrade(
   'the release moves an embedded store that was not activated',
-  { from: compatible, pending: true, skip: !onMongoDB },
+  { from: compatible, skip: !onMongoDB },
   async ({ daemon }) => {
     const released = daemon.released!;
     const { store } = unusedDatabase();

@@ -1,17 +1,15 @@
 import assert from 'node:assert/strict';
-import { activate } from '../support/activation.js';
 import { assertKeepsCells } from '../support/added_columns.js';
-import { confirm, pooled, proposed } from '../support/analyses.js';
+import { confirm, pooled } from '../support/analyses.js';
 import type { Schemas } from '../support/caller.js';
 import { approve } from '../support/gold.js';
 import { reviewOf } from '../support/outcome-form.js';
 import { CASES } from '../support/pooling.js';
 import { complete, exported, questions } from '../support/results.js';
 import { Review } from '../support/review.js';
-import { importFile, revManFile } from '../support/revman.js';
 import { body } from '../support/screening.js';
 import { TRIAL_QUESTIONS, trialWith } from '../support/trials.js';
-import { floorLevel, replace, since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade(
   'gold of a release is pooled without extracting again',
@@ -74,66 +72,5 @@ testUpgrade(
     await body(mixed.review.admin.post(`${mixed.review.path}/analyses/${mixed.id}`, { baseVersion: 1, definition }));
     assert.equal((await pooled(mixed.review, mixed.id)).pooled!.estimate, '-8');
     await verified(mixed.review);
-  },
-);
-
-testUpgrade(
-  'a role waits for the activation, because an edit through the release would drop it',
-  { from: floorLevel, timeout: 120_000 },
-  async ({ daemon }) => {
-    const released = daemon.released;
-    const file = revManFile([{ drug: 'Drug', name: 'Death', rows: { Ames: [1, 3], Berg: [9, 14] } }]);
-    await upgrade(daemon);
-    const { review, get } = await importFile(daemon, file);
-    const stored = async (): Promise<Schemas['Analysis']> => (await get('/analyses')).items[0];
-    const update = async (changes: object) => {
-      const { id, version, definition } = await stored();
-      const request = { baseVersion: version, definition: { ...definition, ...changes } };
-      return review.admin.post(`${review.path}/analyses/${id}`, request);
-    };
-    const imported = (await stored()).definition;
-    assert.equal(imported.role, undefined);
-    assert.equal((await update({ role: 'other' })).json.reason, 'notActivated');
-    assert.equal((await update({ smallStudyTests: true })).json.reason, 'notActivated');
-    assert.equal((await update({ trimFillEstimator: 'R0' })).json.reason, 'notActivated');
-    assert.equal((await update({ restrictions: [{ questionId: 'age', to: '18' }] })).json.reason, 'notActivated');
-    await body(update({ name: 'Deaths' }));
-
-    await replace(daemon, released);
-    await body(update({ name: imported.name }));
-    await upgrade(daemon);
-    assert.deepEqual((await stored()).definition, imported);
-
-    await activate(daemon);
-    await body(update({ role: 'other' }));
-    assert.equal((await stored()).definition.role, 'other');
-    assert.equal((await (await importFile(daemon, file)).get('/analyses')).items[0].definition.role, 'main');
-    await verified(review);
-  },
-);
-
-testUpgrade(
-  'a GLMM waits for the activation, because the release would pool by another model',
-  { from: floorLevel, timeout: 120_000 },
-  async ({ daemon }) => {
-    await upgrade(daemon);
-    const { review, get } = await importFile(
-      daemon,
-      'Study,Outcome,Events,Total\nAmes 2020,Death,0,90\nBerg 2021,Death,3,80\n',
-    );
-    const { id, version, definition }: Schemas['Analysis'] = (await get('/analyses')).items[0];
-    const path = `${review.path}/analyses/${id}`;
-    assert.equal(definition.glmm, undefined);
-    const request = { baseVersion: version, definition: { ...definition, glmm: true } };
-    assert.equal((await review.admin.post(path, request)).json.reason, 'notActivated');
-    await body(review.admin.post(path, { baseVersion: version, definition: { ...definition, outcomes: ['Other'] } }));
-    const proposal = async () => (await proposed(review)).proposals[0]!.definition;
-    assert.equal((await proposal()).glmm, undefined);
-
-    await activate(daemon);
-    await body(
-      review.admin.post(`${review.path}/analyses`, { definition: { ...request.definition, outcomes: ['Another'] } }),
-    );
-    assert.equal((await proposal()).glmm, true);
   },
 );

@@ -51,7 +51,7 @@ testUpgrade('a plot without ASA keeps its total, and the checks list that trial'
 
 testUpgrade(
   'a study at critical risk stays pooled, as a finding whose fix leaves it out',
-  { ...options, pending: true },
+  { ...options },
   async ({ daemon }) => {
     const made = await judgedCohorts(daemon);
     const { review } = made;

@@ -8,7 +8,7 @@ import { compatible, testUpgrade, upgrade, verified } from '../support/upgrade.j
 
 testUpgrade(
   'earlier withdrawals keep their agreement, and later ones cancel once the upgrade is activated',
-  { from: compatible, pending: true },
+  { from: compatible },
   async ({ daemon }) => {
     const review = await Review.ready(daemon, 3);
     const screening = await Screening.add(review, { agreement: { mode: 'dual' } });
@@ -30,7 +30,7 @@ testUpgrade(
 
 testUpgrade(
   'until the upgrade is activated, the team size changes one stage at a time',
-  { from: compatible, pending: true },
+  { from: compatible },
   async ({ daemon }) => {
     const review = await Review.ready(daemon, 1, { target: 1 });
     const screening = await Screening.add(review, { agreement: { mode: 'single' } });

@@ -18,7 +18,7 @@ import type { Review } from '../support/review.js';
 import { importFile } from '../support/revman.js';
 import { body } from '../support/screening.js';
 import { COST, Interviews, TRUST } from '../support/themes.js';
-import { assertContains, replace, since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { assertContains, compatible, replace, since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 /** For each path below the project, a pattern which shows that its response has the new data. */
 type Stored = { review: Review; reads: Record<string, RegExp> };
@@ -188,7 +188,7 @@ async function readAll({ review, reads }: Stored): Promise<object> {
 testUpgrade(
   'events, appraisals, roles, syntheses and rechecks read the same, also from a dump and after going back',
   { from: since('0.7.0'), timeout: 180_000 },
-  async ({ daemon }) => {
+  async ({ daemon, release }) => {
     const released = daemon.released;
     const projects: (Stored & { expected: object })[] = [];
     for (const create of [
@@ -220,6 +220,7 @@ testUpgrade(
     loadAll(oldDumps);
     await assertSame('loaded');
 
+    if (!compatible.includes(release)) return;
     const newDumps = dumpAll();
     await replace(daemon, released);
     await assertSame('gone back', true);

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { External } from '../support/adoption.js';
 import { Caller, type Schemas } from '../support/caller.js';
-import { RECIPE, UNNAMED, answerList, withLine } from '../support/recipes.js';
+import { answerList } from '../support/recipes.js';
 import { Review } from '../support/review.js';
 import { estimatesOf, importFile, revManFile } from '../support/revman.js';
 import { body } from '../support/screening.js';
-import { replace, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade(
   'a new trial under the name of another comparison’s outcome is a finding',
@@ -27,36 +27,6 @@ testUpgrade(
     );
   },
 );
-
-testUpgrade('a release below minLevel does not import the file', { from: ['0.6.0'] }, async ({ daemon }) => {
-  const { admin } = await Review.create(daemon);
-  const file = { text: 'Study,Cases,N\nLund 2020,3,18\n', headers: { 'Content-Type': 'application/octet-stream' } };
-  const send = () => admin.ask('POST', '/v1/project-imports?minLevel=7', file);
-  assert.equal((await send()).json.detail, 'This resource does not take that query parameter.');
-  await upgrade(daemon);
-  assert.equal((await send()).json.report.counts.included, 1);
-});
-
-testUpgrade(
-  'release 0.7.0 does not import a file that this build previewed',
-  { from: ['0.7.0'] },
-  async ({ daemon }) => {
-    const { admin } = await Review.create(daemon);
-    const file = { text: 'Study,Cases,N\nLund 2020,3,18\n', headers: { 'Content-Type': 'application/octet-stream' } };
-    const send = () => admin.ask('POST', '/v1/project-imports?minLevel=8', file);
-    assert.equal((await send()).status, 400);
-    await upgrade(daemon);
-    assert.equal((await send()).json.report.counts.included, 1);
-  },
-);
-
-testUpgrade('release 0.7.0 refuses recipes, and so cannot ignore them', { from: ['0.7.0'] }, async ({ daemon }) => {
-  const { admin } = await Review.create(daemon);
-  const send = () => admin.ask('POST', '/v1/project-imports', withLine({ recipes: [RECIPE] }, UNNAMED));
-  assert.equal((await send()).status, 415);
-  await upgrade(daemon);
-  assert.equal((await send()).json.report.counts.included, 2);
-});
 
 testUpgrade(
   'the importer’s waiting load is not doubled when it is loaded again',
@@ -85,15 +55,6 @@ testUpgrade(
     await verified(review);
   },
 );
-
-testUpgrade('a version with over 1,000 rows waits for the activation', { from: ['0.7.0'] }, async ({ daemon }) => {
-  const rows = Array.from({ length: 1001 }, (_, at) => `Trial ${at},Falls,${1 + (at % 9)},50`);
-  await Review.create(daemon);
-  await replace(daemon, null, { activation: 'hold' });
-  const { review } = await importFile(daemon, ['Study,Outcome,Cases,N', ...rows].join('\n'));
-  const saved = await review.admin.post(`${review.path}/versions`, { name: 'Published' });
-  assert.match(saved.text, /notActivated/);
-});
 
 testUpgrade(
   'effects that release 0.8.0 imported keep their total, and a joined task is a finding',

@@ -8,7 +8,7 @@ import { confirmAccess, ctl, dataOf, restore } from '../support/integrity.js';
 import { settled } from '../support/publishing.js';
 import { Review } from '../support/review.js';
 import { Screening, body } from '../support/screening.js';
-import { onMongoDB, replace, since, stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { compatible, onMongoDB, replace, since, stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 const from = since('0.6.0');
 
@@ -56,34 +56,38 @@ async function assertOnlyEarlierWorkIsInDoubt({ review, ada, ben, first, third, 
 }
 type Team = Awaited<ReturnType<typeof byRole>>;
 
-testUpgrade('an old project is blinded by role until the activation, and then strict', { from }, async ({ daemon }) => {
-  const team = await byRole(daemon);
-  const { ada, ben, path, second, work, sight } = team;
-  const released = daemon.released;
-  await replace(daemon, null, { activation: 'hold' });
-  assert.deepEqual(await sight(), BY_ROLE);
-  await work(ben, second);
-  await replace(daemon, released);
-  assert.deepEqual(await sight(), BY_ROLE);
+testUpgrade(
+  'an old project is blinded by role until the activation, and then strict',
+  { from: compatible },
+  async ({ daemon }) => {
+    const team = await byRole(daemon);
+    const { ada, ben, path, second, work, sight } = team;
+    const released = daemon.released;
+    await replace(daemon, null, { activation: 'hold' });
+    assert.deepEqual(await sight(), BY_ROLE);
+    await work(ben, second);
+    await replace(daemon, released);
+    assert.deepEqual(await sight(), BY_ROLE);
 
-  await replace(daemon, null, { activation: 'hold' });
-  const methods = async () => (await ada.get(`${path}/exports/methods.txt`)).text;
-  const votes = (query = '') => ada.get(`${path}/exports/decisions.csv${query}`);
-  assert.doesNotMatch(await methods(), /Blinding hides/);
-  assert.equal((await votes()).headers.get('withheld'), 'blindedVotes');
-  await activate(daemon);
-  assert.deepEqual(await sight(), STRICT);
-  assert.match(await methods(), /Blinding hides/, 'a report from before the activation is not served again');
-  assert.equal((await votes()).json.reason, 'blinded');
-  assert.equal((await votes('?omitHidden=true')).headers.get('withheld'), 'blindedVotes');
-  assert.deepEqual((await body(ada.get(`${path}/disclosures`))).items, []);
-  assert.deepEqual((await work(ada, second)).classes, UNKNOWN);
-  await assertOnlyEarlierWorkIsInDoubt(team);
-});
+    await replace(daemon, null, { activation: 'hold' });
+    const methods = async () => (await ada.get(`${path}/exports/methods.txt`)).text;
+    const votes = (query = '') => ada.get(`${path}/exports/decisions.csv${query}`);
+    assert.doesNotMatch(await methods(), /Blinding hides/);
+    assert.equal((await votes()).headers.get('withheld'), 'blindedVotes');
+    await activate(daemon);
+    assert.deepEqual(await sight(), STRICT);
+    assert.match(await methods(), /Blinding hides/, 'a report from before the activation is not served again');
+    assert.equal((await votes()).json.reason, 'blinded');
+    assert.equal((await votes('?omitHidden=true')).headers.get('withheld'), 'blindedVotes');
+    assert.deepEqual((await body(ada.get(`${path}/disclosures`))).items, []);
+    assert.deepEqual((await work(ada, second)).classes, UNKNOWN);
+    await assertOnlyEarlierWorkIsInDoubt(team);
+  },
+);
 
 testUpgrade(
   'a project that is created or switched under a hold is strict for the release too',
-  { from },
+  { from: compatible },
   async ({ daemon }) => {
     const old = await byRole(daemon);
     const released = daemon.released;

@@ -5,7 +5,7 @@ import { expectFlow } from '../support/flow.js';
 import { hazardRatio, Meanings, questionsOf, type Listed } from '../support/meaning.js';
 import { Rated } from '../support/rated.js';
 import { Review } from '../support/review.js';
-import { compatible, since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 import { labels, Published, stepsOf } from '../support/versions.js';
 
 testUpgrade(
@@ -89,7 +89,7 @@ testUpgrade(
 
 testUpgrade(
   'a hazard ratio that 0.6.0 saved keeps its bytes, and its page and parts say that it may be reversed',
-  { from: compatible, pending: true, timeout: 120_000 },
+  { from: since('0.6.0'), timeout: 120_000 },
   async ({ daemon, release }) => {
     const review = await Review.create(daemon);
     const survival: Listed = { id: 'os', label: 'Survival', outcome: { type: 'estimate', direction: 'higher' } };

@@ -2,20 +2,6 @@
 
 /** The level that the daemons of this console's release support. */
 export const RELEASE_LEVEL = 10;
-/** From this level, one command can change the team size of several stages. */
-export const TEAM_SIZE_LEVEL = 10;
-/** From this level, a vote that is undone before it can show a conflict is no rating. */
-export const CANCELLED_VOTES_LEVEL = 10;
-/** From this level, a successor owes only the additions. */
-export const SUCCESSORS_LEVEL = 9;
-/** From this level on, a stage can offer second votes first. */
-export const SECOND_VOTES_LEVEL = 9;
-/** From this level on, a form can store a team's own reading tips. */
-export const READING_GUIDES_LEVEL = 9;
-/** A review's statistical methods, and the other settings that release 0.7.0 would lose, need this level. */
-export const METHODS_LEVEL = 8;
-/** Outcomes' events, roles and the other settings that release 0.6.0 would lose need this level. */
-const MEANINGS_LEVEL = 7;
 
 /** A balancer that takes turns then reaches a newer daemon. */
 const MOST_TRIES = 12;
@@ -33,23 +19,19 @@ let storeLevel: number | undefined;
 let hasOlderResponse = false;
 export const upgradeListeners = new Set<() => void>();
 
-/** Does the server refuse what needs this level? An upgrade from 0.7.0 takes nothing away that worked before. */
-export const isUpgradePending = (level = MEANINGS_LEVEL): boolean => storeLevel !== undefined && storeLevel < level;
+/** Does the server refuse what is new in this release, because a daemon of the last one may still run? */
+export const isUpgradePending = (): boolean => storeLevel !== undefined && storeLevel < RELEASE_LEVEL;
 
 /** Has a request of this page failed because it reached only daemons of the last release? */
 export const hasMetOlderRelease = (): boolean => hasOlderResponse;
 
-/** A proxy's own response has no request id. Release 0.7.0 says only whether it is activated, and 0.6.0 nothing. */
+/** A proxy's own response has no level. */
 function noteLevel({ headers }: Response): void {
-  if (!headers.has('X-Request-Id')) return;
-  const implied = headers.get('Upgrade-Status') === 'activated' ? MEANINGS_LEVEL : MEANINGS_LEVEL - 1;
-  storeLevel = Math.max(storeLevel ?? 0, Number(headers.get('Store-Level') ?? implied));
+  if (headers.has('Store-Level')) storeLevel = Math.max(storeLevel ?? 0, Number(headers.get('Store-Level')));
 }
 
 const isOlder = ({ headers }: Response) =>
-  isUpgradePending(RELEASE_LEVEL) &&
-  headers.has('X-Request-Id') &&
-  Number(headers.get('Supported-Level')) < RELEASE_LEVEL;
+  isUpgradePending() && headers.has('X-Request-Id') && Number(headers.get('Supported-Level')) < RELEASE_LEVEL;
 
 /** A page would crash on the members that such a response lacks, or show an error that has since been corrected. */
 function isForDisplay(url: string, { method = 'GET' }: RequestInit): boolean {

@@ -7,7 +7,7 @@ declare const CHUNKS: Chunks;
 /** After this the other pages are fetched too, so that they open offline and after an upgrade. */
 const QUIET_MS = 5000;
 
-/** index.html links to console.css, which may be another build's. The loader of release 0.8.0 relies on that link. */
+/** index.html links to console.css, which may be another build's. */
 async function replaceStyle(): Promise<void> {
   const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: CHUNKS.style });
   await new Promise((resolve, reject) => {

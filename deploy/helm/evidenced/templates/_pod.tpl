@@ -56,12 +56,16 @@ spec:
       {{- with .Values.image.pullPolicy }}
       imagePullPolicy: {{ . }}
       {{- end }}
-      {{- $podOptions := include "evidenced.podOptions" . | trim }}
-      {{- if or $podOptions .Values.locks.enabled }}
+      {{- $takesMemoryLimit := not (hasKey (.Values.options | default dict) "memory-mib") }}
+      {{- if or $takesMemoryLimit .Values.locks.enabled }}
       env:
       {{- end }}
-      {{- with $podOptions }}
-        {{- . | nindent 8 }}
+      {{- if $takesMemoryLimit }}
+        - name: EVIDENCED_MEMORY_MIB
+          valueFrom:
+            resourceFieldRef:
+              resource: limits.memory
+              divisor: 1Mi
       {{- end }}
       {{- if .Values.locks.enabled }}
         {{- include "evidenced.lockEnvironment" . | nindent 8 }}

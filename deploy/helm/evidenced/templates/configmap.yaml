@@ -21,11 +21,13 @@ data:
   {{- if include "evidenced.mountsSmtpSecret" . }}
   EVIDENCED_SMTP_PASSWORD_FILE: /etc/evidenced/smtp/password
   {{- end }}
-  {{- range $name, $value := .Values.options }}
+  {{- $options := deepCopy (.Values.options | default dict) }}
+  {{- if .Values.holdActivation }}
+  {{- $_ := set $options "activation" "hold" }}
+  {{- end }}
+  {{- range $name, $value := $options }}
   {{- if not (has $name ($.Files.Lines "option-names.txt")) }}
   {{- fail (printf "options.%s is not an option of evidenced %s. `evidenced --help` lists them." $name $.Chart.AppVersion) }}
   {{- end }}
-  {{- if not (has $name (include "evidenced.podOptionNames" $ | splitList " ")) }}
   {{ include "evidenced.variable" $name }}: {{ include "evidenced.value" $value }}
-  {{- end }}
   {{- end }}

@@ -29,7 +29,6 @@ struct evd_retraction_file {
     struct evd_uuid_map *records; /* its Record IDs */
     int64_t rows, unidentified, unreadable;
     struct evd_text newest_date;
-    bool omits_details; /* the caller's: it keeps only what level 6 stores */
     bool has_titles;
 };
 

@@ -20,7 +20,4 @@ enum evd_table_next evd_retraction_reader_advance(struct evd_retraction_reader *
 /** What has been read so far. */
 const struct evd_retraction_file *evd_retraction_reader_file(const struct evd_retraction_reader *reader);
 
-/** Before the first row: keep only what level 6 stores. */
-void evd_retraction_reader_omit_details(struct evd_retraction_reader *reader);
-
 #endif

@@ -177,13 +177,8 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     const int64_t methods_version = evd_review_methods_of(edit->plan)->version;
     if (edit->methods != NULL && edit->methods->version != methods_version)
         return evd_stale_number(call, "methods", edit->methods->version, methods_version);
-    if (edit->methods != NULL && evd_call_level(call) < EVD_LEVEL_METHODS)
-        return evd_call_require_level(call, EVD_LEVEL_METHODS);
     if (edit->definition != NULL && evd_analysis_level(edit->definition) > evd_call_level(call))
         return evd_call_require_level(call, evd_analysis_level(edit->definition));
-    for (size_t i = 0; edit->sorting != NULL && evd_call_level(call) < EVD_LEVEL_IDS && i < edit->sorting->arms.count;
-         i++)
-        if (!evd_uuid_is_nil(edit->sorting->arms.items[i].key)) return evd_call_require_level(call, EVD_LEVEL_IDS);
     return refuse_content(call, edit);
 }
 
@@ -275,8 +270,6 @@ EDIT(confirm_import_doubts, "ConfirmImportDoubts", "/v1/projects/{project}/impor
 static void list_read(struct evd_call *call) {
     struct edit *edit = EVD_CALL_STATE(call, edit);
     edit->plan = evd_labelled_plan_read(call, INT64_MAX).plan;
-    if (edit->plan != NULL && evd_call_level(call) < EVD_LEVEL_IDS)
-        edit->plan = evd_plan_without_ids(edit->plan, evd_call_arena(call));
 }
 
 static struct evd_outcome list_refuse(struct evd_call *call) {

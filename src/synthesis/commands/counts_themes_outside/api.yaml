@@ -13,7 +13,7 @@ operations:
     tag: Syntheses
     summary: Store a synthesis
     audit: Created a synthesis
-    description: Refused until the upgrade is activated.
+    description: Stores the definition of a synthesis without pooling. Its result is computed when it is read.
     request:
       definition: &definition {name: Studies by design, counts: {formId: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, rows: {questionId: design}, display: table}}
     response: &stored {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: &id 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f, version: 1}
@@ -58,8 +58,6 @@ operations:
       format. It is decoded, and anything else is `ValidationFailed`. The receipt's id is the `figureId`, and is the same
       for the same bytes. A project holds at most 200 figures, and 64 MiB of them. A manuscript shows 24 MiB of them.
       The bytes are kept as they are, with any metadata, until the project is deleted.
-      While a store of 0.7.0 awaits its activation, a file above 2 MiB or 6,000 pixels a side is `Refused`. So is a
-      JPEG file with stray markers between its segments.
     request: "PNG …"
     response: *stored
   ExportSynthesisTable:

@@ -2,7 +2,6 @@
 #include "commands/support.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/records/level.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/outside.h"
@@ -107,8 +106,8 @@ static void delete_synthesis_read(struct evd_call *call) {
 
 #define EDIT(id, command_name, subpath, ...)                                                                           \
     const struct evd_command evd_command_##id = {EVD_ANALYST_COMMAND(id, command_name, "/syntheses" subpath),          \
-                                                 .level = EVD_LEVEL_SYNTHESES, .outcomes = EVD_OUTCOMES(__VA_ARGS__),  \
-                                                 .refuse = edit_refuse, .derive = edit_derive}
+                                                 .outcomes = EVD_OUTCOMES(__VA_ARGS__), .refuse = edit_refuse,         \
+                                                 .derive = edit_derive}
 
 EDIT(create_synthesis, "CreateSynthesis", "", EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED);
 EDIT(update_synthesis, "UpdateSynthesis", "/{synthesis}", EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED,

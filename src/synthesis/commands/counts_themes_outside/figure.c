@@ -1,15 +1,11 @@
 /* Uploading the figure of an outside result. Its id follows from its bytes, so an id always shows the same image. */
 #include "commands/support.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/outside.h"
 #include "evidenced/synthesis/reports/counts_themes_outside/decoded_picture.h"
 #include "evidenced/workflow/definition.h"
 
 /* No figure is ever deleted, so these hold for a project's whole life. */
 enum { MOST_FIGURES = 200, MOST_FIGURES_BYTES = 64 * EVD_MIB };
-
-/* What a daemon below EVD_LEVEL_LARGE_FIGURES can read. */
-enum { EARLIER_FIGURE_BYTES = 2 * EVD_MIB, EARLIER_SIDE_PIXELS = 6000 };
 
 _Static_assert(EVD_LIMIT_SHOWN_FIGURES_BYTES <= MOST_FIGURES_BYTES, "a project holds all that a manuscript shows");
 
@@ -37,11 +33,6 @@ static struct evd_synthesis_head next_head(const struct evd_call *call, const st
     return head;
 }
 
-static bool needs_level(const struct evd_picture *picture) {
-    return picture->bytes.size_bytes > EARLIER_FIGURE_BYTES || picture->width > EARLIER_SIDE_PIXELS ||
-           picture->height > EARLIER_SIDE_PIXELS || evd_picture_has_bare_marker(picture);
-}
-
 static struct evd_outcome upload_refuse(struct evd_call *call) {
     const struct upload *upload = call->state;
     const struct evd_synthesis_head head = next_head(call, upload);
@@ -50,8 +41,7 @@ static struct evd_outcome upload_refuse(struct evd_call *call) {
     if (head.figures_bytes > MOST_FIGURES_BYTES)
         return evd_size_exceeded(evd_call_arena(call), MOST_FIGURES_BYTES, "bytes of uploaded figures in a project");
     const struct evd_picture picture = evd_picture_decoded(call->body, evd_call_arena(call));
-    if (picture.fault == EVD_PICTURE_SOUND)
-        return needs_level(&picture) ? evd_call_require_level(call, EVD_LEVEL_LARGE_FIGURES) : evd_ok();
+    if (picture.fault == EVD_PICTURE_SOUND) return evd_ok();
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     const struct evd_text fault = evd_picture_fault_sentence(&picture, evd_call_arena(call));
     const struct evd_text sentence = evd_text_print(evd_call_arena(call), EVD_TEXT_FMT " %s", EVD_TEXT_ARG(fault),
@@ -76,7 +66,6 @@ static void upload_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_upload_outside_figure = {
     EVD_PROJECT_POST("UploadOutsideFigure", "/outside-figures", EVD_CAN_EXPORT, record_receipt),
-    .level = EVD_LEVEL_SYNTHESES,
     .references = true,
     .body_limit_bytes = EVD_LIMIT_FIGURE_BYTES,
     .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED, EVD_REFUSED),

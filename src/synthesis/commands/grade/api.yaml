@@ -113,7 +113,7 @@ types:
     members:
       label: Its name, such as "Low risk". Each of several needs one.
       per1000: A decimal, per 1,000 people or, for a rate ratio, per 1,000 person-years. Absent for the median of the control arms.
-      overall: Without `per1000`, take the risk in all control arms together instead of their median. Refused until the upgrade is activated.
+      overall: Without `per1000`, take the risk in all control arms together instead of their median.
       source: Where a stated risk comes from. It is required then.
   familiar_scale:
     description: A scale that readers know, on which an SMD or a ratio of means is shown.

@@ -6,7 +6,6 @@
  * makes the rating outdated, as any later change does.
  */
 #include "evidenced/records/list.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/reports/analyses/grade_result.h"
@@ -49,9 +48,6 @@ static struct evd_outcome refuse_request(struct evd_call *call) {
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     evd_errors_init(errors, evd_call_arena(call));
     evd_grade_judgement_check(state->judgement, errors);
-    /* The level before reports such a rating as damage. */
-    if (errors->count == 0 && evd_grade_has_critical_bias(state->judgement))
-        return evd_call_require_level(call, EVD_LEVEL_MEANINGS);
     return evd_errors_outcome(errors);
 }
 

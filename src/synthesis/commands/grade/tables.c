@@ -1,6 +1,5 @@
 /* Listing and editing summary-of-findings tables. */
 #include "evidenced/records/keys.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/domain/identity/findings.h"
 #include "evidenced/synthesis/reports/analyses/grade_result.h"
@@ -62,13 +61,6 @@ static struct evd_grade_table next_table(struct evd_call *call, const struct edi
     return next;
 }
 
-static bool has_phrase(const struct evd_grade_definition *definition) {
-    bool has = definition->intervention_phrase.size_bytes + definition->comparator_phrase.size_bytes > 0;
-    for (size_t i = 0; i < definition->rows.count; i++)
-        has |= definition->rows.items[i].phrase.size_bytes > 0;
-    return has;
-}
-
 static struct evd_outcome edit_refuse(struct evd_call *call) {
     const struct edit *edit = call->state;
     const struct evd_grade_table *stored = edit->stored.table;
@@ -88,10 +80,6 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     evd_grade_outside_results_check(edit->definition, stored_definition(edit), edit->syntheses, errors);
     if (edit->included_count != NULL)
         evd_grade_claims_check(edit->definition, stored_definition(edit), *edit->included_count, errors);
-    if (errors->count == 0 && has_phrase(edit->definition)) return evd_call_require_level(call, EVD_LEVEL_METHODS);
-    const bool states_scope = edit->definition->population.size_bytes > 0 || edit->definition->setting.size_bytes > 0;
-    if (errors->count == 0 && (states_scope || evd_grade_asks_overall_risk(edit->definition)))
-        return evd_call_require_level(call, EVD_LEVEL_MEANINGS);
     return evd_errors_outcome(errors);
 }
 
@@ -167,9 +155,9 @@ static void list_derive(struct evd_call *call) {
     const struct listing *listing = call->state;
     const struct evd_grade_set *set = listing->stored.set;
     const struct evd_grade_table_list list = {
-        .items = {evd_grade_tables_shown(set, listing->labelled.plan, listing->labelled.glossary,
-                                         evd_call_level(call) >= EVD_LEVEL_IDS, evd_call_arena(call)),
-                  set->tables.count}};
+        .items = {
+            evd_grade_tables_shown(set, listing->labelled.plan, listing->labelled.glossary, true, evd_call_arena(call)),
+            set->tables.count}};
     evd_call_receipt(call, &evd_type_grade_table_list, &list);
 }
 

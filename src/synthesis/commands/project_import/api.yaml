@@ -252,7 +252,7 @@ types:
       ratioOfMeans: It pools the ratio of the means, whatever its `measure`.
       studyCount: The studies that have a row in it.
       totals: "The overall total, then the subtotals."
-      role: The role that the import proposes for it. Absent from a sheet and before the activation of 0.7.0, where all analyses are main ones.
+      role: The role that the import proposes for it. Absent from a sheet, where all analyses are main ones.
   file_total:
     description: A pooled result beside the file's.
     members:

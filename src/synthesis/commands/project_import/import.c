@@ -15,7 +15,6 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/copy.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/optional_part.h"
 #include "evidenced/runtime/pacing.h"
 #include "evidenced/synthesis/commands/bodies.h"
@@ -226,7 +225,7 @@ static void finish(struct evd_call *call, const struct importing *state) {
     write_analyses(call, source->project);
     evd_protocol_scope_write(call, evd_name_of(source->project->review->question_type),
                              evd_name_of(source->project->review->subjects));
-    if (evd_call_level(call) >= EVD_LEVEL_ORIGIN_REPORT) write_report(call, source);
+    write_report(call, source);
     evd_project_insert(call, &(struct evd_project){.name = source->name, .origin = &origin},
                        (struct evd_texts){roles, EVD_COUNT_OF(roles)});
     EVD_DELETE_RECORD(call, project_deletion, state->deletion);

@@ -6,7 +6,7 @@
 
 struct report_reads {
     const struct evd_project *project;
-    const struct evd_origin_report *stored; /* NULL: it was not imported, or below EVD_LEVEL_ORIGIN_REPORT */
+    const struct evd_origin_report *stored; /* NULL: it was not imported, or before reports were stored */
     const struct evd_load_recipes *loads;
     const struct evd_analysis_plan *plan;
 };

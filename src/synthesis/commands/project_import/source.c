@@ -72,7 +72,6 @@ struct evd_outcome evd_review_source_parse(struct evd_call *call) {
 static struct evd_outcome read_review(const struct evd_call *call, const struct evd_review_source *source,
                                       struct evd_arena *arena, struct evd_arena *scratch,
                                       struct evd_imported_review *ret_review) {
-    const bool has_meanings = evd_call_level(call) >= EVD_LEVEL_MEANINGS;
     const struct evd_review_file file = {.content = evd_call_file(call),
                                          .name = source->file_name,
                                          .choices = source->choices,
@@ -80,15 +79,15 @@ static struct evd_outcome read_review(const struct evd_call *call, const struct 
                                          .recipes = source->recipes,
                                          .shows_cells = call->media == EVD_MEDIA_IMPORT &&
                                                         call->command->commit == EVD_COMMIT_READ,
-                                         .takes_correlated_rows = evd_call_level(call) >= EVD_LEVEL_METHODS,
-                                         .takes_fractional_sizes = evd_call_level(call) >= EVD_LEVEL_FRACTIONAL_SIZES,
-                                         .takes_effect_numbers = evd_call_level(call) >= EVD_LEVEL_NUMBERED_EFFECTS,
-                                         .takes_experiments = evd_call_level(call) >= EVD_LEVEL_NUMBERED_EFFECTS,
-                                         .states_events = has_meanings,
-                                         .takes_ratios_of_means = has_meanings,
-                                         .takes_observational_designs = has_meanings,
-                                         .takes_covariates = has_meanings,
-                                         .takes_inapplicable = evd_call_level(call) >= EVD_LEVEL_APPRAISAL};
+                                         .takes_correlated_rows = true,
+                                         .takes_fractional_sizes = true,
+                                         .takes_effect_numbers = true,
+                                         .takes_experiments = true,
+                                         .states_events = true,
+                                         .takes_ratios_of_means = true,
+                                         .takes_observational_designs = true,
+                                         .takes_covariates = true,
+                                         .takes_inapplicable = true};
     struct evd_table_refusal refusal;
     const bool is_revman = evd_revman_detect(file.content, scratch);
     if (is_revman && file.recipes != NULL)
@@ -115,11 +114,10 @@ void evd_review_source_plan(struct evd_call *call, const struct evd_imported_rev
     struct evd_arena *arena = &call->parts.arenas[EVD_IMPORTED_MODEL_ARENA],
                      *scratch = &call->parts.arenas[EVD_IMPORTED_SCRATCH_ARENA];
     if (arena->cap_bytes < MODEL_ARENA_BYTES) arena->cap_bytes = MODEL_ARENA_BYTES;
-    source->templates = evd_form_templates_load(evd_call_level(call), arena);
+    source->templates = evd_form_templates_load(arena);
     const struct evd_form_template *tables = evd_form_template_get(source->templates, EVD_TEXT("outcomes"));
-    const struct evd_question *questions = tables->questions.items;
-    if (evd_call_level(call) >= EVD_LEVEL_FRACTIONAL_SIZES)
-        questions = evd_imported_tables_fit_sizes(review, questions, tables->questions.count, arena);
+    const struct evd_question *questions =
+        evd_imported_tables_fit_sizes(review, tables->questions.items, tables->questions.count, arena);
     struct evd_imported_project *project = evd_imported_project_plan(
         review, questions, tables->questions.count, evd_setup_form_id(call, EVD_IMPORTED_EXTRACTION), arena, scratch);
     for (size_t i = 0; i < project->plan.analyses.count; i++)

@@ -5,7 +5,6 @@
 #include "evidenced/base/array.h"
 #include "evidenced/domain/protocol/protocol.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/protocol_write.h"
@@ -58,17 +57,10 @@ static void check_replaced(const struct evd_call *call, const struct edit *edit,
 static struct evd_outcome edit_refuse(struct evd_call *call) {
     const struct edit *edit = call->state;
     const struct evd_protocol_subject *stored = evd_protocol_subject_find(edit->head, edit->entry.subject);
-    const struct evd_protocol_statements *stated = edit->entry.statements;
     const int64_t version = stored == NULL ? 0 : stored->seq;
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     if (edit->refusal.code != EVD_OK) return edit->refusal;
     if (edit->base_version != version) return evd_stale_number(call, edit->base, edit->base_version, version);
-    if (stated != NULL &&
-        (stated->subjects_name.size_bytes + stated->proportion_name.size_bytes > 0 || stated->has_no_amendments) &&
-        evd_call_level(call) < EVD_LEVEL_METHODS)
-        return evd_call_require_level(call, EVD_LEVEL_METHODS);
-    if (stated != NULL && stated->ai_use.size_bytes > 0 && evd_call_level(call) < EVD_LEVEL_AI_USE)
-        return evd_call_require_level(call, EVD_LEVEL_AI_USE);
     const struct evd_outcome size = refuse_size(call, edit);
     if (size.code != EVD_OK) return size;
     evd_errors_init(errors, evd_call_arena(call));

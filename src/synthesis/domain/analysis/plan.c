@@ -104,30 +104,11 @@ bool evd_analysis_has_ranges(const struct evd_analysis_definition *definition) {
 }
 
 int evd_analysis_level(const struct evd_analysis_definition *definition) {
-    if (definition->critical_risk.value != 0) return EVD_LEVEL_SAFE_DEFAULTS;
-    if (!evd_uuid_is_nil(definition->main_analysis) || definition->row_correlation.size_bytes > 0 ||
-        definition->prediction.value != 0 || definition->asymmetry_test.value != 0 || definition->freeman_tukey ||
-        definition->neither_better || evd_analysis_has_ranges(definition) ||
-        evd_analysis_uses_appraisal_total(definition) ||
-        evd_analysis_names_moderator(definition, EVD_MODERATOR_OF_YEAR))
-        return EVD_LEVEL_METHODS;
-    if (definition->conversions != NULL || definition->single_mean) return EVD_LEVEL_CONVERSIONS;
-    const bool has_meanings = definition->role.value != 0 || definition->small_study_tests ||
-                              definition->event != NULL || definition->glmm || definition->restrictions.count > 0 ||
-                              definition->trim_fill_estimator.value != 0;
-    return has_meanings ? EVD_LEVEL_MEANINGS : EVD_RECORDS_FLOOR;
+    return definition->critical_risk.value != 0 ? EVD_LEVEL_SAFE_DEFAULTS : EVD_RECORDS_FLOOR;
 }
 
 void evd_analysis_definition_keep_usable(struct evd_analysis_definition *definition, int level) {
-    if (level >= EVD_LEVEL_SAFE_DEFAULTS) return;
-    definition->critical_risk = evd_name_of(0);
-    if (level >= EVD_LEVEL_METHODS) return;
-    definition->main_analysis = evd_uuid_nil();
-    definition->neither_better = false;
-    definition->prediction = definition->asymmetry_test = evd_name_of(0);
-    if (level >= EVD_LEVEL_MEANINGS) return;
-    definition->role = evd_name_of(EVD_NONE_OF_analysis_role);
-    definition->glmm = false;
+    if (level < EVD_LEVEL_SAFE_DEFAULTS) definition->critical_risk = evd_name_of(0);
 }
 
 const struct evd_outcome_sorting *evd_outcome_sorting_of(const struct evd_analysis_plan *plan) {

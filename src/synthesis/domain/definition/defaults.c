@@ -24,7 +24,7 @@ static void add_model(struct evd_analysis_definition *definition, struct evd_tex
                       struct evd_analysis_context context) {
     if (!names_model(definition)) {
         struct evd_analysis_definition next = *definition;
-        next.glmm = omits(given, "glmm") && context.level >= EVD_LEVEL_MEANINGS && !definition->freeman_tukey &&
+        next.glmm = omits(given, "glmm") && !definition->freeman_tukey &&
                     evd_analysis_measure(definition)->source == EVD_RESULT_PROPORTION;
         next = evd_definition_with_methods(&next, context.methods);
         next.hartung_knapp = definition->hartung_knapp;
@@ -70,7 +70,6 @@ struct evd_analysis_definition evd_definition_with_defaults(const struct evd_ana
         if (omits(given, "unit") && unit.size_bytes > 0) next.unit = unit;
         if (omits(given, "biasFormId")) next.bias_form = bias_form_for(next.form, context.glossary);
     }
-    if (context.level < EVD_LEVEL_METHODS) return next;
     if (omits(given, "predictionInterval"))
         next.prediction = main_analysis != NULL ? main_analysis->prediction : evd_name_of(EVD_PREDICTION_T);
     if (omits(given, "asymmetryTest")) next.asymmetry_test = evd_proposed_asymmetry_test(&next, context.methods);

@@ -70,13 +70,6 @@ static int64_t most_levels_of(int design, int domain) {
     return design == EVD_GRADE_DESIGN_ROBINS_I && domain == EVD_GRADE_RISK_OF_BIAS ? 3 : domains[domain].most_levels;
 }
 
-bool evd_grade_has_critical_bias(const struct evd_grade_judgement *judgement) {
-    for (size_t i = 0; i < judgement->steps.count; i++)
-        if (judgement->steps.items[i].domain.value == EVD_GRADE_RISK_OF_BIAS && judgement->steps.items[i].levels == 3)
-            return true;
-    return false;
-}
-
 static void check_step(const struct evd_grade_judgement *judgement, size_t at, struct evd_errors *errors) {
     struct evd_arena *arena = errors->arena;
     const struct evd_grade_step *step = &judgement->steps.items[at];

@@ -50,13 +50,6 @@ bool evd_grade_compares(const struct evd_grade_definition *table, const struct e
            evd_text_equal(table->comparator, analysis->comparator);
 }
 
-bool evd_grade_asks_overall_risk(const struct evd_grade_definition *definition) {
-    for (size_t i = 0; i < definition->rows.count; i++)
-        for (size_t at = 0; at < definition->rows.items[i].risks.count; at++)
-            if (definition->rows.items[i].risks.items[at].is_overall) return true;
-    return false;
-}
-
 bool evd_grade_has_outside_result(const struct evd_grade_definition *definition) {
     for (size_t i = 0; i < definition->rows.count; i++)
         if (!evd_uuid_is_nil(definition->rows.items[i].outside)) return true;

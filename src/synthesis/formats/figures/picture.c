@@ -69,21 +69,3 @@ const char *evd_picture_fault_advice(enum evd_picture_fault fault) {
     }
     return "";
 }
-
-bool evd_picture_has_bare_marker(const struct evd_picture *picture) {
-    enum { MARK = 0xff, TEMPORARY = 0x01, FIRST_RESTART = 0xd0, LAST_RESTART = 0xd7, SCAN = 0xda };
-    const uint8_t *bytes = (const uint8_t *)picture->bytes.bytes;
-    if (!has_format(picture->bytes, &jpeg)) return false;
-    for (size_t at = 2; at + 4 <= picture->bytes.size_bytes;) {
-        const uint8_t marker = bytes[at + 1];
-        const size_t length = (size_t)bytes[at + 2] << 8 | bytes[at + 3];
-        if (bytes[at] != MARK || marker == MARK) {
-            at++;
-            continue;
-        }
-        if (marker == SCAN) break;
-        if (marker <= TEMPORARY || (marker >= FIRST_RESTART && marker <= LAST_RESTART) || length < 2) return true;
-        at += 2 + length;
-    }
-    return false;
-}

@@ -62,18 +62,6 @@ static struct evd_text pages_of(page_maker *make_pages, const struct evd_meta_re
     return evd_buffer_text(&out);
 }
 
-/* A client may send the definition back to a daemon of 0.7.0, which refuses ids. */
-static const struct evd_analysis_result *for_level(const struct evd_analysis_result *result, int level,
-                                                   struct evd_arena *arena) {
-    if (level >= EVD_LEVEL_IDS) return result;
-    struct evd_analysis_result *copy = evd_arena_copy(arena, result, sizeof *result);
-    copy->analysis = evd_arena_copy(arena, result->analysis, sizeof *result->analysis);
-    copy->analysis->definition = evd_definition_without_ids(result->analysis->definition, arena);
-    for (size_t i = 0; i < copy->studies.count; i++)
-        copy->studies.items[i].option_keys = (struct evd_uuids){0};
-    return copy;
-}
-
 static void add_ids(struct evd_call *call, const struct evd_report_analyses *analyses,
                     const struct evd_analysis_proposals *view) {
     const struct evd_request_naming naming = {
@@ -81,22 +69,6 @@ static void add_ids(struct evd_call *call, const struct evd_report_analyses *ana
     for (size_t i = 0; i < view->proposals.count; i++)
         view->proposals.items[i].definition =
             evd_definition_identify(view->proposals.items[i].definition, NULL, naming);
-}
-
-static void remove_ids(const struct evd_analysis_proposals *view, struct evd_arena *arena) {
-    for (size_t i = 0; view->protocol != NULL && i < view->protocol->proposals.count; i++)
-        view->protocol->proposals.items[i].definition =
-            evd_definition_without_ids(view->protocol->proposals.items[i].definition, arena);
-    memset(&view->outcome_sorting->ids, 0, sizeof view->outcome_sorting->ids);
-    for (size_t i = 0; i < view->sorting->arms.count; i++)
-        view->sorting->arms.items[i].key = evd_uuid_nil();
-    for (size_t i = 0; view->protocol != NULL && i < view->protocol->sorting->arms.count; i++)
-        view->protocol->sorting->arms.items[i].key = evd_uuid_nil();
-    for (size_t i = 0; i < view->forms.count; i++)
-        memset(&view->forms.items[i].ids, 0, sizeof view->forms.items[i].ids);
-    for (size_t i = 0; i < view->arms.count; i++)
-        for (size_t at = 0; at < view->arms.items[i].studies.count; at++)
-            view->arms.items[i].studies.items[at].arm_key = evd_uuid_nil();
 }
 
 /* Without a writer: the whole result, as JSON. Only a figure has `make_pages`. */
@@ -110,11 +82,9 @@ static void read_file(struct evd_call *call, evd_meta_writer *write, page_maker 
     if (make_pages != NULL && evd_call_argument(call, &evd_parameter_journal).number != 0)
         file->content = pages_of(make_pages, &report, arena);
     else
-        file->content =
-            write == NULL
-                ? json_of(&evd_type_analysis_result,
-                          for_level(evd_analysis_result_of(pooling, arena), evd_call_level(call), arena), arena)
-                : evd_meta_written(write, &report, arena);
+        file->content = write == NULL
+                            ? json_of(&evd_type_analysis_result, evd_analysis_result_of(pooling, arena), arena)
+                            : evd_meta_written(write, &report, arena);
 }
 
 const struct evd_parameter evd_parameter_with_protocol = {.name = "withProtocol", .kind = EVD_PARAMETER_FLAG};
@@ -132,14 +102,7 @@ static void proposals_read(struct evd_call *call, const struct evd_export_stream
                                                  evd_call_level(call), arena);
     for (size_t i = 0; i < view.proposals.count; i++)
         evd_analysis_definition_keep_usable(view.proposals.items[i].definition, evd_call_level(call));
-    for (size_t i = 0; evd_call_level(call) < EVD_LEVEL_METHODS && i < view.forms.count; i++) {
-        view.forms.items[i].year = NULL;
-        memset(&view.forms.items[i].appraisal_totals, 0, sizeof view.forms.items[i].appraisal_totals);
-    }
-    if (evd_call_level(call) >= EVD_LEVEL_IDS)
-        add_ids(call, analyses, &view);
-    else
-        remove_ids(&view, arena);
+    add_ids(call, analyses, &view);
     if (view.sorting->arms.count > EVD_LIMIT_ARM_NAMES)
         file->outcome = evd_size_exceeded(arena, EVD_LIMIT_ARM_NAMES, "names of arms in a review's analyses");
     else

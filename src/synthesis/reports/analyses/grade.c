@@ -1,6 +1,5 @@
 #include "synthesis/reports/analyses/grade.h"
 
-#include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/domain/identity/findings.h"
 #include "evidenced/synthesis/domain/manuscript/grade/summary.h"
 #include "evidenced/synthesis/reports/analyses/grade_result.h"
@@ -34,7 +33,6 @@ static struct evd_outcome summarise(struct evd_call *call, const struct evd_repo
     sources.protocol = protocol;
     if (protocol == NULL && report->methods.protocol != NULL) protocol = report->methods.protocol->statements;
     if (protocol != NULL) sources.population = protocol->population;
-    sources.proposes_overall_risks = evd_call_level(call) >= EVD_LEVEL_MEANINGS;
     sources.included_count = included_count;
     if (sources.set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     const struct evd_outcome outcome =
@@ -116,11 +114,6 @@ static void summary_read(struct evd_call *call, const struct evd_export_stream *
     if (file->outcome.code == EVD_OK)
         file->outcome = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);
     if (file->outcome.code == EVD_OK) file->outcome = summarise(call, report, protocol.statements, included, view);
-    /* A client may send a definition back to a daemon of 0.7.0, which refuses ids. */
-    for (size_t i = 0; file->outcome.code == EVD_OK && evd_call_level(call) < EVD_LEVEL_IDS && i < view->tables.count;
-         i++)
-        view->tables.items[i].definition =
-            evd_grade_definition_without_ids(view->tables.items[i].definition, evd_call_arena(call));
 }
 
 const struct evd_export_source evd_source_grade_summary = EVD_WHOLE_FILE_SOURCE(summary_read);

@@ -2,7 +2,6 @@
 #include "evidenced/domain/as_of.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
-#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/seal.h"
 #include "evidenced/synthesis/domain/manuscript/left_out.h"
 #include "evidenced/synthesis/domain/manuscript/page_notices.h"
@@ -148,12 +147,6 @@ static struct evd_manuscript_block *largest_table(struct evd_manuscript *manuscr
     return largest;
 }
 
-static bool leaves_out_synthesis(const struct evd_version_content *content) {
-    for (size_t i = 0; i < content->syntheses.count; i++)
-        if (content->syntheses.items[i].left_out.size_bytes > 0) return true;
-    return false;
-}
-
 /* A table is stored twice, as data and as Markdown. So one that fits the manuscript may have to be left out here. */
 static struct evd_outcome write_files(struct evd_call *call, const struct evd_version_content *content,
                                       struct evd_arena *manuscript_arena, struct evd_version_draft *draft) {
@@ -176,20 +169,6 @@ static struct evd_outcome write_files(struct evd_call *call, const struct evd_ve
         evd_manuscript_leave_out_table(content->manuscript, table, EVD_TEXT("A version holds at most 64 MiB."),
                                        manuscript_arena);
     }
-    /* Below this level, a daemon would compare a synthesis that is left out as one without studies. */
-    const bool needs_level = draft->content.size_bytes > EVD_LIMIT_VERSION_BYTES || leaves_out_synthesis(content);
-    return needs_level ? evd_call_require_level(call, EVD_LEVEL_LARGE_FIGURES) : evd_ok();
-}
-
-static struct evd_outcome refuse_unreadable_rows(struct evd_call *call, const struct evd_version_content *content) {
-    enum { ROWS_OF_LEVEL_7 = 1000 };
-    for (const struct evd_analysis_result *each = content->analyses.items;
-         each < content->analyses.items + content->analyses.count; each++) {
-        bool is_large = each->rows.count > ROWS_OF_LEVEL_7;
-        for (size_t i = 0; i < each->studies.count; i++)
-            is_large |= each->studies.items[i].options.count > ROWS_OF_LEVEL_7;
-        if (is_large) return evd_call_require_level(call, EVD_LEVEL_LARGE_ANALYSES);
-    }
     return evd_ok();
 }
 
@@ -207,7 +186,6 @@ struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text
     draft.counted.flow->as_of = evd_stamp_ms(call->cut.stamp);
     outcome = evd_version_content_read(call, report, &draft.counted, evd_stamp_ms(call->cut.stamp), &content, &summary);
     if (outcome.code == EVD_OK) outcome = evd_version_analyses_add(call, report->analyses, &content);
-    if (outcome.code == EVD_OK) outcome = refuse_unreadable_rows(call, &content);
     if (outcome.code == EVD_OK) outcome = evd_printed_labels_file(call, report, &draft.labels);
     if (outcome.code != EVD_OK) return outcome;
     draft.summary = summary_of(summary, &content, arena);

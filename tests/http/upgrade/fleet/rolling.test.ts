@@ -8,10 +8,8 @@ import { body } from '../../support/screening.js';
 import {
   buildIndexes,
   compatible,
-  floor,
   level,
   levelOf,
-  since,
   stop,
   testUpgrade,
   upgradeOf,
@@ -58,7 +56,7 @@ class Saver {
 
 testUpgrade(
   'two daemons are replaced, rolled back, replaced again and activated, and every Save is accepted',
-  { from: compatible, pending: true, timeout: 240_000 },
+  { from: compatible, timeout: 240_000 },
   async ({ daemon: first, release, context }) => {
     const released = first.released!;
     const second = await first.beside({}, released);
@@ -127,7 +125,7 @@ testUpgrade(
 
 testUpgrade(
   'without a hold, the activation follows the last older daemon',
-  { from: compatible, pending: true },
+  { from: compatible },
   async ({ daemon: released, context }) => {
     buildIndexes(released);
     const current = await released.beside({ 'activation-delay-seconds': '0' });
@@ -135,24 +133,5 @@ testUpgrade(
     assert.equal((await upgradeOf(current)).activated, false);
     await Promise.all([current.logged('upgrade-activated'), stop(released)]);
     assert.equal((await upgradeOf(current)).storeLevel, level);
-  },
-);
-
-testUpgrade(
-  'when the release is activated beside this build, both write at its level',
-  { from: since('0.7.0'), held: true },
-  async ({ daemon: released, release, context }) => {
-    buildIndexes(released);
-    const current = await released.beside();
-    context.after(() => current.done());
-    const { admin, path } = await Review.create(released);
-    admin.moveTo(current);
-    const writtenLevel = async () => Number((await admin.get(path)).headers.get('store-level'));
-    assert.equal(await writtenLevel(), floor);
-
-    await body(asOperator(released, 'POST', '/v1/operator/upgrade/activation'));
-    while ((await writtenLevel()) === floor); // until its next heartbeat
-    assert.equal(await writtenLevel(), levelOf(release));
-    assert.equal((await upgradeOf(current)).activated, false);
   },
 );

@@ -1,6 +1,5 @@
 // Asks what a count, a rate or a hazard is of, and shows what follows from the answer.
 import { useState } from 'preact/hooks';
-import { isUpgradePending } from '../../api/upgrade';
 import { eventConsequence, type OutcomeEvent } from '../../rules/outcome-meaning';
 import { Field } from '../../ui/controls';
 import { Select } from '../../ui/select';
@@ -16,7 +15,6 @@ type Props = {
   onChange: (event?: OutcomeEvent) => void;
 };
 
-export const EVENT_WAITS = 'You can state the event once the server’s upgrade is activated.';
 const ADVICE = 'Name what is counted. A hazard ratio for survival counts deaths.';
 
 export function EventFields({ event, group, measure, meanwhile, required, onChange }: Props) {
@@ -29,7 +27,6 @@ export function EventFields({ event, group, measure, meanwhile, required, onChan
     if (is || event) onChange(is && { name: text || undefined, is });
   }
 
-  if (isUpgradePending()) return <p class="muted">{EVENT_WAITS}</p>;
   return (
     <div class="meaning-fields">
       <Field label="Event">

@@ -1,6 +1,5 @@
 // The questions that give a listed outcome its direction. Its type decides which are asked.
 import { useState } from 'preact/hooks';
-import { isUpgradePending } from '../../api/upgrade';
 import { basisOf, meaningOf, treatedGroupOf, usualRatioOf, type Scope } from '../../rules/outcome-meaning';
 import { Select } from '../../ui/select';
 import { DirectionField } from './direction-field';
@@ -39,11 +38,10 @@ export function MeaningFields({ outcome, scope, onChange }: Props) {
           onChange={chooseEstimate}
         />
       )}
-      {(asked === 'score' || (basis === 'event' && isUpgradePending())) && (
+      {asked === 'score' && (
         <DirectionField
           direction={direction}
           group={group}
-          isRatio={basis === 'event'}
           onChange={(changed) => onChange({ ...outcome, direction: changed })}
         />
       )}

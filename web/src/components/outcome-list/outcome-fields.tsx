@@ -1,6 +1,5 @@
 // The fields of one outcome in the review's list, apart from its meaning.
 import { useState } from 'preact/hooks';
-import { isUpgradePending } from '../../api/upgrade';
 import { basisOf } from '../../rules/outcome-meaning';
 import { FORMATS, type Format } from '../../rules/outcome-table';
 import { Field } from '../../ui/controls';
@@ -11,8 +10,6 @@ type Props = { listed: ListedOutcome; published?: ListedOutcome; onChange: (chan
 
 export function OutcomeFields({ listed, published, onChange }: Props) {
   const { type, unit, times = [], rank } = listed.outcome;
-  // The last release finds results by name and unit, so its plots would be empty.
-  const isFixed = published !== undefined && isUpgradePending();
   // Kept while the box has the focus, or a separator would vanish as it is typed.
   const [typedTimes, setTypedTimes] = useState<string>();
   const set = (changes: Partial<ListedOutcome['outcome']>) =>
@@ -35,17 +32,12 @@ export function OutcomeFields({ listed, published, onChange }: Props) {
         <input
           id={`outcome/${listed.id}`}
           value={listed.label}
-          readOnly={isFixed}
           onInput={(event) => onChange({ ...listed, label: event.currentTarget.value })}
         />
       </Field>
       <Select label="Usually reported as" options={Object.entries(FORMATS)} value={type} onChange={chooseType} />
       <Field label="Unit or scale">
-        <input
-          value={unit ?? ''}
-          readOnly={isFixed}
-          onInput={(event) => set({ unit: event.currentTarget.value || undefined })}
-        />
+        <input value={unit ?? ''} onInput={(event) => set({ unit: event.currentTarget.value || undefined })} />
       </Field>
       <Field label="Usual time points">
         <input
@@ -55,16 +47,13 @@ export function OutcomeFields({ listed, published, onChange }: Props) {
           onBlur={() => setTypedTimes(undefined)}
         />
       </Field>
-      {!isUpgradePending() && (
-        <Select
-          label="Rank"
-          none="Not stated"
-          options={Object.entries(RANKS)}
-          value={rank}
-          onChange={(chosen) => set({ rank: chosen })}
-        />
-      )}
-      {isFixed && <p class="muted">You can change the name and unit once the server’s upgrade is activated.</p>}
+      <Select
+        label="Rank"
+        none="Not stated"
+        options={Object.entries(RANKS)}
+        value={rank}
+        onChange={(chosen) => set({ rank: chosen })}
+      />
     </>
   );
 }

@@ -1,7 +1,7 @@
 // The team size of a stage. It is stored with the stage's criteria or form.
 import type { Schemas } from '@evidenced/client';
 import type { ProjectApi } from '../../api/project-api';
-import { isUpgradePending, TEAM_SIZE_LEVEL } from '../../api/upgrade';
+import { isUpgradePending } from '../../api/upgrade';
 import { TEAM_SIZES, teamSizeOf, votesOf, type TeamSize } from '../../rules/team-size';
 
 type Stage = Schemas['StageView'];
@@ -28,6 +28,6 @@ export async function resizeTeam(api: ProjectApi, stages: string[], size: TeamSi
 
 /** Lets the two reviewers of these stages settle their own differences. */
 export async function allowConsensus(api: ProjectApi, stages: string[]) {
-  const together = isUpgradePending(TEAM_SIZE_LEVEL) ? stages.map((stage) => [stage]) : [stages];
+  const together = isUpgradePending() ? stages.map((stage) => [stage]) : [stages];
   for (const some of together) await resizeTeam(api, some, 'pair');
 }

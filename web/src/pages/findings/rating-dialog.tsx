@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { explainStale } from '../../api/failure';
 import { problemOf } from '../../api/project-api';
-import { isUpgradePending, METHODS_LEVEL } from '../../api/upgrade';
 import { nameOf, useMembers } from '../../components/members/members';
 import { edited, isContested, storedValue, withEdit, type Edits } from '../../rules/protocol';
 import { Button, Field, Form } from '../../ui/controls';
@@ -46,7 +45,7 @@ export function RatingDialog({ table: { id: table, version, definition }, row: l
   const subgroup = definition.rows.find(({ id }) => id === row.id)?.subgroup;
   // Only what was typed here overrides the latest phrases, so that a colleague's others stay.
   const [typed, setTyped] = useState<Partial<Phrases>>({});
-  const phrases = latest.phrases && !isUpgradePending(METHODS_LEVEL) ? { ...latest.phrases, ...typed } : undefined;
+  const phrases = latest.phrases ? { ...latest.phrases, ...typed } : undefined;
   const suggestion = suggestionOf(row, certainty?.[0], size);
   const sentence = suggestion && sentenceWith(suggestion, phrases);
   const stepOf = (id: Step['domain']) => steps.find(({ domain }) => domain === id);

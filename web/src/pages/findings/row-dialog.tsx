@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { explainStale } from '../../api/failure';
 import { useGet } from '../../api/query';
-import { isUpgradePending, METHODS_LEVEL } from '../../api/upgrade';
 import { COLUMN } from '../../rules/findings-columns';
 import { Button, Field, Form } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
@@ -100,7 +99,7 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
               value={row.followUp}
               onChange={(followUp) => change({ followUp })}
             />
-            {analysis && !isUpgradePending(METHODS_LEVEL) && (
+            {analysis && (
               <TextField
                 label="In a sentence"
                 hint="Such as “pain”. For counts, rates and hazards, name the event: the risk of “death from stroke”."

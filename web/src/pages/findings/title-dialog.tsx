@@ -2,7 +2,6 @@ import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { explainStale } from '../../api/failure';
-import { isUpgradePending, METHODS_LEVEL } from '../../api/upgrade';
 import { Button, Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 
@@ -29,17 +28,12 @@ export function TitleDialog({ table: latest, onClose }: Props) {
           <input name="title" maxLength={130} defaultValue={definition.title ?? ''} />
         </Field>
         <Field label="Population" hint="Who the findings apply to. Without one, the protocol’s is shown.">
-          <input
-            name="population"
-            readOnly={isUpgradePending()}
-            maxLength={130}
-            defaultValue={definition.population ?? ''}
-          />
+          <input name="population" maxLength={130} defaultValue={definition.population ?? ''} />
         </Field>
         <Field label="Setting" hint="Where the studies were done, such as primary care in high-income countries.">
-          <input name="setting" readOnly={isUpgradePending()} maxLength={130} defaultValue={definition.setting ?? ''} />
+          <input name="setting" maxLength={130} defaultValue={definition.setting ?? ''} />
         </Field>
-        {definition.comparatorId && !isUpgradePending(METHODS_LEVEL) && (
+        {definition.comparatorId && (
           <fieldset class="stack">
             <legend>In a conclusion: “Compared with warfarin, aspirin probably reduces…”</legend>
             <Field label="Comparator in a sentence" hint="Such as “warfarin” or “usual care”.">
@@ -52,9 +46,6 @@ export function TitleDialog({ table: latest, onClose }: Props) {
               <input name="interventionPhrase" maxLength={130} defaultValue={definition.interventionPhrase ?? ''} />
             </Field>
           </fieldset>
-        )}
-        {isUpgradePending() && (
-          <p class="muted">You can state the population and setting once the server’s upgrade is activated.</p>
         )}
       </Form>
       <Button onClick={onClose}>Cancel</Button>

@@ -2,7 +2,6 @@
 import { hasElements, type Question } from '../../rules/tree';
 import { useProject } from '../../api/context';
 import { useTemplates } from '../../api/templates';
-import { isUpgradePending } from '../../api/upgrade';
 import { templateOf } from '../../rules/templates';
 import { Field } from '../../ui/controls';
 import { update, type Kind } from './edit';
@@ -62,18 +61,11 @@ const MEASURES: Record<Measure, [string, Kind[]]> = {
   biasOverall: ['The overall risk of bias', ['choice']],
 };
 
-const FRACTIONAL_SIZES_LEVEL = 8;
-const NUMBERED_EFFECTS_LEVEL = 9;
-
-const mustWait = (measure: string, kind: Kind) =>
-  (measure === 'participants' && kind === 'decimal' && isUpgradePending(FRACTIONAL_SIZES_LEVEL)) ||
-  ((measure === 'effect' || measure === 'experiment') && isUpgradePending(NUMBERED_EFFECTS_LEVEL));
-
 export function MeasureField({ draft, question }: { draft: FormDraft; question: Question }) {
   const templates = useTemplates(useProject().api.client).value;
   const kind = hasElements(question) ? 'unit' : question.kind;
   const offered = Object.entries(MEASURES).filter(
-    ([id, [, kinds]]) => (kinds.includes(kind) && !mustWait(id, kind)) || id === question.measures,
+    ([id, [, kinds]]) => kinds.includes(kind) || id === question.measures,
   );
   if (offered.length === 0 || !templates) return null;
   const tables = templateOf(templates, 'outcomes').questions;

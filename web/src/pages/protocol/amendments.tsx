@@ -1,5 +1,4 @@
 import type { Schemas } from '@evidenced/client';
-import { isUpgradePending, METHODS_LEVEL } from '../../api/upgrade';
 import { count } from '../../rules/format';
 import { noAmendmentsOf } from '../../rules/protocol-outline';
 import { Note } from '../../ui/layout';
@@ -16,7 +15,7 @@ export function Amendments({ protocol }: { protocol: Schemas['Protocol'] }) {
       {amendments.length === 0 && !none.text && (
         <p class="muted">None so far. A change is listed here if it is made after the work that it affects began.</p>
       )}
-      {amendments.length === 0 && !isUpgradePending(METHODS_LEVEL) && (
+      {amendments.length === 0 && (
         <Statement statement={none} protocol={protocol} draft={draft}>
           <p>{none.text}</p>
         </Statement>

@@ -2,7 +2,7 @@ import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { explainStale } from '../../api/failure';
-import { isUpgradePending, METHODS_LEVEL, RELEASE_LEVEL } from '../../api/upgrade';
+import { isUpgradePending } from '../../api/upgrade';
 import { comparesArms, measureOf, proposedMethods } from '../../rules/analysis';
 import type { Scope } from '../../rules/outcome-meaning';
 import { Field, textOf } from '../../ui/controls';
@@ -37,10 +37,9 @@ export function PlanEditor({ outcomes, sorting, methods, scope, onClose }: Props
       comparator: textOf(data, 'comparator'),
     };
     // The request may reach a daemon of the last release, which lacks these defaults.
-    const lacksDefaults = isUpgradePending(RELEASE_LEVEL);
-    const planned = plannedAnalysis(plan, sorting, lacksDefaults && !isUpgradePending());
-    if (lacksDefaults && !isUpgradePending(METHODS_LEVEL))
-      Object.assign(planned.definition, proposedMethods({ measure }, methods));
+    const lacksDefaults = isUpgradePending();
+    const planned = plannedAnalysis(plan, sorting, lacksDefaults);
+    if (lacksDefaults) Object.assign(planned.definition, proposedMethods({ measure }, methods));
     await api.post('/analyses', {}, planned).catch(explainStale);
     onClose();
   }

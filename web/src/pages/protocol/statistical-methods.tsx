@@ -1,6 +1,5 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
-import { isUpgradePending, METHODS_LEVEL } from '../../api/upgrade';
 import { Terms } from '../../components/terms/terms';
 import { count } from '../../rules/format';
 import { methodTerms } from '../../rules/statistical-terms';
@@ -14,11 +13,10 @@ export function StatisticalMethods({ methods, ownModelCount }: Props) {
   const { archived } = useProject();
   const [isEditing, setEditing] = useState(false);
   const isChosen = methods.version > 0;
-  const mayChoose = !archived && !isUpgradePending(METHODS_LEVEL);
   return (
     <Passage
       action={`${isChosen ? 'Change' : 'Choose'} the methods`}
-      onEdit={mayChoose ? () => setEditing(true) : undefined}
+      onEdit={archived ? undefined : () => setEditing(true)}
       editor={
         isEditing && <MethodsEditor stored={methods} ownModelCount={ownModelCount} onClose={() => setEditing(false)} />
       }

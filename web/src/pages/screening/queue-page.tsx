@@ -2,7 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { useProject } from '../../api/context';
-import { CANCELLED_VOTES_LEVEL, isUpgradePending } from '../../api/upgrade';
+import { isUpgradePending } from '../../api/upgrade';
 import { useCanStop } from '../../components/stages/use-can-stop';
 import { LastVote, lastVotes } from './last-vote';
 import { NothingLeft } from './nothing-left';
@@ -92,9 +92,7 @@ export function QueuePage({ stage, list }: { stage: Schemas['StageView']; list?:
           {current.staysRated && (
             <Note>
               Your vote is undone, and no longer decides anything. It can still count in the agreement, because{' '}
-              {isUpgradePending(CANCELLED_VOTES_LEVEL)
-                ? 'the server is being upgraded.'
-                : 'a colleague had already worked on this study.'}
+              {isUpgradePending() ? 'the server is being upgraded.' : 'a colleague had already worked on this study.'}
             </Note>
           )}
           {current.unavailable && (

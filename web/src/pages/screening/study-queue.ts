@@ -1,6 +1,5 @@
 // The study on screen, the next ones claimed and loaded ahead, and the way back through the votes of this visit.
 import type { Claim, Schemas, VoteInput } from '@evidenced/client';
-import { isUpgradePending, METHODS_LEVEL } from '../../api/upgrade';
 import { Failure, ok, problemOf, type ProjectApi } from '../../api/project-api';
 import type { Entered } from '../../components/votes/ballot';
 import type { PickedList } from './picked-list';
@@ -169,8 +168,7 @@ export class StudyQueue {
   /** A claim ahead gives way to colleagues, so the study is claimed properly when it appears. */
   #show(queued: QueuedStudy): void {
     const study: QueuedStudy = (this.current = { ...queued, unavailable: undefined });
-    // The last release cannot do both in one request.
-    const loadsAhead = !this.#isFilling && this.#wantsMore() && !isUpgradePending(METHODS_LEVEL);
+    const loadsAhead = !this.#isFilling && this.#wantsMore();
     this.#isAdvancing ||= loadsAhead;
     study.turn = queued.turn
       .then(async () => await (loadsAhead ? this.#claimAndLoad(study) : this.#claim(study)))

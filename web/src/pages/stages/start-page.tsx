@@ -4,7 +4,6 @@ import { useState } from 'preact/hooks';
 import { Redirect } from 'wouter-preact';
 import { useProject } from '../../api/context';
 import { useGet } from '../../api/query';
-import { isUpgradePending, SECOND_VOTES_LEVEL } from '../../api/upgrade';
 import { useLatestOverview } from '../../components/overview/use-overview';
 import { count } from '../../rules/format';
 import { hasStarted, hasWork, isUnconfigured, openBatches, proposedSetup, type Setup } from '../../rules/stage-setup';
@@ -27,10 +26,7 @@ function StartCard({ stored, progress, later }: Props) {
   // Another lead may have set it up, or Back may lead here.
   const [hasBegun] = useState(!isUnconfigured(stage) || hasStarted(progress) || openBatches(stored.batches).length > 0);
   const criteria = useGet('/profiles/{profile}', { profile: stage.profileId! }).value?.definition?.criteria;
-  const propose = ({ size }: Setup) => ({
-    ...proposedSetup(progress.studies, size),
-    ...(isUpgradePending(SECOND_VOTES_LEVEL) && { secondVotesFirst: false }),
-  });
+  const propose = ({ size }: Setup) => proposedSetup(progress.studies, size);
   const editing = useSetup(stored, propose, later);
 
   const pairs = useLatestOverview().value?.todo.find(({ kind }) => kind === 'pairs');

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { useGet, useRead } from '../../api/query';
 import { listedIfCutOff } from '../../api/unfinished';
-import { isUpgradePending, TEAM_SIZE_LEVEL } from '../../api/upgrade';
+import { isUpgradePending } from '../../api/upgrade';
 import { readTeamSize } from '../../components/stages/stage-team';
 import { changesOf, laterStages, type Setup } from '../../rules/stage-setup';
 import { stagesThatFollow, type SizedStage } from '../../rules/team-size';
@@ -45,9 +45,7 @@ export function useSetup(stored: Stored, propose?: (chosen: Setup) => Partial<Se
   const wanted = { ...(isProposing && propose?.({ ...stored.setup, ...edits })), ...edits };
   const base = opened ?? stored;
   const changes = changesOf(base.setup, wanted);
-  const following = isUpgradePending(TEAM_SIZE_LEVEL)
-    ? []
-    : stagesThatFollow(later, base.setup.size, changes.size ?? null);
+  const following = isUpgradePending() ? [] : stagesThatFollow(later, base.setup.size, changes.size ?? null);
 
   function edit(more: Partial<Setup>) {
     setOpened(base);

@@ -2,7 +2,6 @@
 import type { OperationView, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
-import { isUpgradePending, SUCCESSORS_LEVEL } from '../../api/upgrade';
 import { nameOf, useMembers } from '../../components/members/members';
 import { count } from '../../rules/format';
 import { Button, Choice, Field, Form, textOf } from '../../ui/controls';
@@ -19,11 +18,6 @@ type Props = {
   onClose: () => void;
   onDone: () => void;
 };
-
-const successorDuty = () =>
-  isUpgradePending(SUCCESSORS_LEVEL)
-    ? 'Until the server’s upgrade is activated, a successor fills in the whole form for each of those studies that they have not extracted.'
-    : 'A successor is asked only for what was added, in each of those studies that they have not extracted. They get a notice, and find the arms filled in.';
 
 export function LeavingDialog({ member, name, suggestsStaying, onClose, onDone }: Props) {
   const { investigatorId, version, roles } = member;
@@ -80,7 +74,7 @@ export function LeavingDialog({ member, name, suggestsStaying, onClose, onDone }
                 {additions > 0 && (
                   <Field
                     label="Successor"
-                    hint={`${successorDuty()} The final answers stay in the results. For somebody who joins later, choose “Pass on their work” on this page then.`}
+                    hint="A successor is asked only for what was added, in each of those studies that they have not extracted. They get a notice, and find the arms filled in. The final answers stay in the results. For somebody who joins later, choose “Pass on their work” on this page then."
                   >
                     <select name="successor">
                       <option value="">Nobody</option>

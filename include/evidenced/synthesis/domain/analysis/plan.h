@@ -33,10 +33,7 @@ static inline bool evd_listed_subgroup_has_range(const struct evd_listed_subgrou
 /** Has some listed subgroup one? */
 bool evd_analysis_has_ranges(const struct evd_analysis_definition *definition);
 
-/**
- * The lowest level of a store (records/level.h) at which every daemon gives this definition the same rows, and keeps
- * its role and its request for tests. A daemon of level 6 drops both when it updates the analysis.
- */
+/** The lowest level of a store (records/level.h) at which every daemon gives this definition the same rows. */
 int evd_analysis_level(const struct evd_analysis_definition *definition);
 
 /** Removes from a proposed or imported definition what a store of this level cannot hold. */

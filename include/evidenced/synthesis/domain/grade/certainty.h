@@ -22,9 +22,6 @@ struct evd_text evd_grade_step_note(const struct evd_grade_step *step, struct ev
 /** Notes under `/judgement` what GRADE does not allow, and each step without a reason. */
 void evd_grade_judgement_check(const struct evd_grade_judgement *judgement, struct evd_errors *errors);
 
-/** Does risk of bias lower the certainty by three levels, as only ROBINS-I allows? */
-bool evd_grade_has_critical_bias(const struct evd_grade_judgement *judgement);
-
 /** A grade_state. Either may be NULL: a rating of a row that has lost its result is outdated. */
 int evd_grade_state_of(const struct evd_grade_rating *rating, const struct evd_grade_result *result);
 

@@ -18,9 +18,6 @@ const struct evd_grade_rating *evd_grade_rating_find(const struct evd_grade_tabl
 /** Does the analysis make the table's comparison? */
 bool evd_grade_compares(const struct evd_grade_definition *table, const struct evd_analysis_definition *analysis);
 
-/** Does a row take the risk in all control arms together? */
-bool evd_grade_asks_overall_risk(const struct evd_grade_definition *definition);
-
 /** Notes under `/definition` what is wrong with it, whatever the analyses are. */
 void evd_grade_definition_check(const struct evd_grade_definition *definition, struct evd_errors *errors);
 

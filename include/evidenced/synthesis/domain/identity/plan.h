@@ -61,7 +61,7 @@ struct evd_outcome_sorting *evd_sorting_identify(const struct evd_outcome_sortin
 /** The scope of the options or outcomes that form its subgroups. Nil if they are texts. */
 evd_uuid evd_subgroups_scope(const struct evd_analysis_definition *definition, const struct evd_glossary *glossary);
 
-/** Copies without ids, for a response that a client may send back to a daemon of 0.7.0. */
+/** Copies without ids, for what people read: amendments and exports. */
 struct evd_analysis_definition *evd_definition_without_ids(const struct evd_analysis_definition *definition,
                                                            struct evd_arena *arena);
 struct evd_analysis_plan *evd_plan_without_ids(const struct evd_analysis_plan *plan, struct evd_arena *arena);

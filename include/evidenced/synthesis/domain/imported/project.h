@@ -67,8 +67,8 @@ struct evd_imported_answers evd_imported_project_answers(const struct evd_import
                                                          struct evd_arena *arena);
 
 /**
- * The questions of the outcome tables, with participants as a decimal if a result needs that. The form then needs
- * EVD_LEVEL_FRACTIONAL_SIZES. Otherwise `tables` itself.
+ * The questions of the outcome tables, with participants as a decimal if a result needs that. Otherwise `tables`
+ * itself.
  */
 const struct evd_question *evd_imported_tables_fit_sizes(const struct evd_imported_review *review,
                                                          const struct evd_question *tables, size_t count,

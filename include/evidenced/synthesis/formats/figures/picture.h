@@ -30,9 +30,6 @@ struct evd_picture evd_picture_of(struct evd_text bytes);
 /** Decodes every row of a picture whose header is sound, and keeps none. Returns what is wrong with them. */
 enum evd_picture_fault evd_picture_decode(const struct evd_picture *picture);
 
-/** Is it a JPEG file with a marker that has no length, before its first scan? Decoders skip these. */
-bool evd_picture_has_bare_marker(const struct evd_picture *picture);
-
 /** What to do about it, as a sentence. */
 const char *evd_picture_fault_advice(enum evd_picture_fault fault);
 

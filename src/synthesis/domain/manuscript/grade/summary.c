@@ -557,8 +557,7 @@ static void add_proposals(struct run *run, struct evd_grade_summary *summary) {
     for (size_t i = 0; i < summary->proposals.count; i++) {
         struct evd_grade_proposal *proposal = &summary->proposals.items[i];
         proposal->title = title_of(run, proposal->definition);
-        if (run->sources.proposes_overall_risks)
-            evd_grade_propose_overall_risks(proposal->definition, plan, run->arena);
+        evd_grade_propose_overall_risks(proposal->definition, plan, run->arena);
     }
 }
 

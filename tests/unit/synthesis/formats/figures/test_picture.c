@@ -163,22 +163,11 @@ START_TEST(a_jpeg_may_have_a_million_exif_segments) {
 }
 END_TEST
 
-START_TEST(a_marker_without_a_length_is_sound_and_noticed) {
-    const struct {
-        struct evd_text added;
-        bool is_bare;
-    } cases[] = {
-        {EVD_TEXT("\xff\xd0"), true},
-        {EVD_TEXT("\xff\x01"), true},
-        {EVD_TEXT("\xff\x00"), true},
-        {EVD_TEXT("\xff\xfe\x00\x00"), true},
-        {EVD_TEXT("\xff\xfe\x00\x04\xff\xd0\x00"), false}, /* in a comment */
-    };
-    for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
-        const struct evd_picture picture = jpeg_with(cases[i].added);
-        ck_assert_int_eq(fault_of(picture.bytes), EVD_PICTURE_SOUND);
-        ck_assert_int_eq(evd_picture_has_bare_marker(&picture), cases[i].is_bare);
-    }
+START_TEST(a_marker_without_a_length_is_sound) {
+    const struct evd_text markers[] = {EVD_TEXT("\xff\xd0"), EVD_TEXT("\xff\x01"), EVD_TEXT("\xff\x00"),
+                                       EVD_TEXT("\xff\xfe\x00\x00")};
+    for (size_t i = 0; i < EVD_COUNT_OF(markers); i++)
+        ck_assert_int_eq(fault_of(jpeg_with(markers[i]).bytes), EVD_PICTURE_SOUND);
 }
 END_TEST
 

@@ -1,4 +1,3 @@
-import { isUpgradePending, METHODS_LEVEL } from '../../../api/upgrade';
 import { biasFormFor, comparesArms, measureOf, takesArms } from '../../../rules/analysis';
 import { EFFECT_MEASURES } from '../../../rules/effect-measures';
 import { withoutSigns } from '../conversions/conversions';
@@ -9,7 +8,6 @@ import { optionsOf, type FieldsProps } from './fields';
 
 export function ComparisonFields({ definition, survey, sorting, onChange }: FieldsProps & { sorting: Sorting }) {
   const forms = survey.forms.filter(({ hasResults }) => hasResults);
-  const measures = EFFECT_MEASURES.filter(({ flag }) => flag !== 'freemanTukey' || !isUpgradePending(METHODS_LEVEL));
   return (
     <div class="analysis-fields">
       {forms.some(({ id }) => id !== definition.formId) && (
@@ -34,7 +32,7 @@ export function ComparisonFields({ definition, survey, sorting, onChange }: Fiel
       <div>
         <Select
           label={SETTINGS.measure}
-          options={measures.map(({ id, label }) => [id, label])}
+          options={EFFECT_MEASURES.map(({ id, label }) => [id, label])}
           value={measureOf(definition).id}
           onChange={(measure) => measure && onChange({ ...measureChange(measure), ...withoutSigns(definition) })}
         />

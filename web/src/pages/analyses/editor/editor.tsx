@@ -1,6 +1,5 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../../api/context';
-import { isUpgradePending, METHODS_LEVEL } from '../../../api/upgrade';
 import { biasFormFor, measureOf, modelOf, proposedMethods } from '../../../rules/analysis';
 import { basisOfAnalysis } from '../../../rules/outcome-meaning';
 import { Button, Field } from '../../../ui/controls';
@@ -56,21 +55,21 @@ function firstDraft({ source, isCopy, list, survey }: Props, stored?: Analysis):
     model,
     hartungKnapp,
   };
-  return { input: { ...blank, ...(!isUpgradePending(METHODS_LEVEL) && proposedMethods(blank, list.methods)) } };
+  return { input: { ...blank, ...proposedMethods(blank, list.methods) } };
 }
 
 /** As in a proposal, proportions get the GLMM in place of REML. */
 function withProposedModel(input: Definition, change: Partial<Definition>): Partial<Definition> {
   const next = { ...input, ...change };
   const takesGlmm = change.measure && measureOf(next).source === 'proportion' && modelOf(next) === 'reml';
-  return takesGlmm && !isUpgradePending() ? { ...change, glmm: true } : change;
+  return takesGlmm ? { ...change, glmm: true } : change;
 }
 
 /** A test that was only proposed follows the measure. */
 function changed(input: Definition, change: Partial<Definition>, { methods }: Schemas['AnalysisList']): Definition {
   const next = { ...input, ...change };
   const testOf = (definition: Definition) => proposedMethods(definition, methods).asymmetryTest;
-  const follows = change.measure && input.asymmetryTest === testOf(input) && !isUpgradePending(METHODS_LEVEL);
+  const follows = change.measure && input.asymmetryTest === testOf(input);
   return follows ? { ...next, asymmetryTest: testOf(next) } : next;
 }
 
@@ -133,7 +132,7 @@ export function Editor(props: Props) {
           <UnitFields {...fields} />
           {basisOfAnalysis(definition) === 'event' && <MeaningFields {...fields} sorting={suggested ?? list.sorting} />}
           <MoreFields {...fields} sorting={suggested ?? list.sorting} />
-          {!isUpgradePending() && <RestrictionFields {...fields} />}
+          <RestrictionFields {...fields} />
           <ConversionFields {...fields} stored={stored} />
           <RegressionFields {...fields} />
           <PlotFields {...fields} />

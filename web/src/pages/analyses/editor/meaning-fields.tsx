@@ -1,6 +1,5 @@
 // The event of an analysis of counts, rates or hazards. A listed outcome's is only shown, because the Protocol has it.
 import { useProject } from '../../../api/context';
-import { isUpgradePending } from '../../../api/upgrade';
 import { EventFields } from '../../../components/outcome-list/event-fields';
 import { useFormOutcomes } from '../../../components/outcome-list/form-outcomes';
 import { measureOf } from '../../../rules/analysis';
@@ -26,10 +25,7 @@ export function MeaningFields({ definition, sorting, onChange }: FieldsProps & {
   const asksEvent = stated.length < definition.outcomes.length;
   // Counts and rates follow a direction until their event is stated. Hazard ratios never do.
   const followsDirection =
-    stated.length === 0 &&
-    !definition.event &&
-    (definition.better || isUpgradePending()) &&
-    measure.source !== 'estimate';
+    stated.length === 0 && !definition.event && definition.better && measure.source !== 'estimate';
   return (
     <>
       {stated.map(({ id, label, event }) => (

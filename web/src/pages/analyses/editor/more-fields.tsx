@@ -1,4 +1,3 @@
-import { isUpgradePending, METHODS_LEVEL } from '../../../api/upgrade';
 import { Terms } from '../../../components/terms/terms';
 import { measureOf, modelOf } from '../../../rules/analysis';
 import { MODELS, TRIM_AND_FILL } from '../../../rules/model-names';
@@ -26,10 +25,6 @@ export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
   const { changeScores } = measureOf(definition);
   const mixesScores = changeScores === 'mixed';
   const biasForms = survey.forms.filter(({ judgesBias }) => judgesBias);
-  const isOffered = (model: string) =>
-    allowsModel(definition, model) &&
-    !(model === 'glmm' && isUpgradePending()) &&
-    !(model === 'correlated' && isUpgradePending(METHODS_LEVEL));
   const flag = (key: 'hartungKnapp' | 'experimentsApart' | 'withoutHighRisk' | 'smallStudyTests') => (
     <Choice checked={definition[key] ?? false} onChange={() => onChange({ [key]: !definition[key] })}>
       {key === 'hartungKnapp' && modelOf(definition) === 'glmm' ? 'Interval from the t distribution' : SETTINGS[key]}
@@ -42,11 +37,11 @@ export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
         <div class="analysis-fields">
           <Select
             label={SETTINGS.model}
-            options={Object.entries(MODELS).filter(([model]) => isOffered(model))}
+            options={Object.entries(MODELS).filter(([model]) => allowsModel(definition, model))}
             value={modelOf(definition)}
             onChange={(model) => model && onChange(modelChange(model, definition))}
           />
-          {!isUpgradePending(METHODS_LEVEL) && <MethodFields {...props} />}
+          <MethodFields {...props} />
           <Select
             label={SETTINGS.conventions}
             options={Object.entries({ metafor: 'As in R’s metafor', revman5: 'As in RevMan 5, to continue a review' })}
@@ -84,7 +79,7 @@ export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
               onChange={(better) => onChange(changesChange(definition, better))}
             />
           )}
-          {!isUpgradePending() && !['glmm', 'correlated'].includes(modelOf(definition)) && (
+          {!['glmm', 'correlated'].includes(modelOf(definition)) && (
             <Select
               label={SETTINGS.trimFillEstimator}
               none="As the protocol says"

@@ -1,5 +1,4 @@
 import type { Schemas } from '@evidenced/client';
-import { isUpgradePending, METHODS_LEVEL } from '../../../api/upgrade';
 import { sameName } from '../../../rules/analysis';
 import { Button, Choice } from '../../../ui/controls';
 import { distinctNames, SETTINGS } from '../definition';
@@ -34,7 +33,7 @@ export function SubgroupList(props: Props) {
   const { subgroups = [], onlyListedSubgroups = false } = definition;
   const known = knownNames(props);
   const question = formOf(props)?.moderators.find(({ id }) => id === definition.subgroupQuestionId);
-  const hasRanges = question?.numeric && !isUpgradePending(METHODS_LEVEL);
+  const hasRanges = question?.numeric;
   const used = subgroups.flatMap(({ name, includes = [] }) => [name, ...includes]);
   const free = known.filter((name) => !used.some((other) => sameName(other, name)));
   const options = free.map((name): [string, string] => [name, name]);

@@ -1,7 +1,6 @@
 import { useState } from 'preact/hooks';
-import { isUpgradePending, METHODS_LEVEL } from '../../../api/upgrade';
 import { DirectionField } from '../../../components/outcome-list/direction-field';
-import { EVENT_WAITS, EventFields } from '../../../components/outcome-list/event-fields';
+import { EventFields } from '../../../components/outcome-list/event-fields';
 import { measureOf } from '../../../rules/analysis';
 import { basisOfAnalysis, type Direction, type OutcomeEvent } from '../../../rules/outcome-meaning';
 import { Button, Form } from '../../../ui/controls';
@@ -23,14 +22,6 @@ export function MeaningForm({ definition, outcome, group, home, onSubmit, onNeit
   const [direction, setDirection] = useState<Direction>();
   const measure = measureOf(definition);
   const isOfEvents = basisOfAnalysis(definition) === 'event';
-  if (isOfEvents && isUpgradePending())
-    return (
-      <div class="note warn" role="group" aria-label="Unconfirmed direction">
-        <p>
-          This result favours neither group, because nobody has said which event “{outcome}” counts. {EVENT_WAITS}
-        </p>
-      </div>
-    );
   return (
     <div class="note warn" role="group" aria-label="Unconfirmed direction">
       <Form submit="Confirm" onSubmit={() => onSubmit(isOfEvents ? { event } : { direction })}>
@@ -52,7 +43,7 @@ export function MeaningForm({ definition, outcome, group, home, onSubmit, onNeit
           />
         )}
       </Form>
-      {!isUpgradePending(METHODS_LEVEL) && <Button onClick={onNeither}>Neither side is better</Button>}
+      <Button onClick={onNeither}>Neither side is better</Button>
     </div>
   );
 }

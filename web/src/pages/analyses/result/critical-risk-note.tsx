@@ -1,5 +1,5 @@
 import { useProject } from '../../../api/context';
-import { isUpgradePending, RELEASE_LEVEL } from '../../../api/upgrade';
+import { isUpgradePending } from '../../../api/upgrade';
 import { Button } from '../../../ui/controls';
 import { Note } from '../../../ui/layout';
 import { useUpdate, type Result } from './use-result';
@@ -11,7 +11,7 @@ export function CriticalRiskNote({ result }: { result: Result }) {
   const labels = result.studies.filter((study) => study.criticalRisk).map(({ label }) => label);
   if (labels.length === 0) return null;
   const rule = result.analysis.definition.criticalRisk;
-  const disabled = archived || isUpgradePending(RELEASE_LEVEL);
+  const disabled = archived || isUpgradePending();
   return (
     <Note tone={rule ? undefined : 'warn'}>
       <span class="grow">

@@ -1,6 +1,5 @@
 import { useProject } from '../../../api/context';
 import { useRead } from '../../../api/query';
-import { isUpgradePending, METHODS_LEVEL } from '../../../api/upgrade';
 import { useAction } from '../../../ui/hooks';
 import { ErrorNote } from '../../../ui/layout';
 import { Select } from '../../../ui/select';
@@ -13,7 +12,7 @@ export function RoleSelect({ result }: { result: Result }) {
   const update = useUpdate(result);
   const { error, run } = useAction();
   const { definition } = result.analysis;
-  const mayBelong = !standsAlone(definition) && !isUpgradePending(METHODS_LEVEL);
+  const mayBelong = !standsAlone(definition);
   const others = useRead(['main analyses', mayBelong], async () =>
     mayBelong ? (await api.get('/analyses', {})).items.filter((each) => standsAlone(each.definition)) : [],
   );

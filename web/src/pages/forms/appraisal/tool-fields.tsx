@@ -1,6 +1,5 @@
 // One appraisal tool: its name, the studies that it serves, its items and how they add up.
 import { useState } from 'preact/hooks';
-import { isUpgradePending, METHODS_LEVEL, READING_GUIDES_LEVEL } from '../../../api/upgrade';
 import type { ShippedTool } from '../../../rules/appraisal';
 import { withGuide } from '../../../rules/reading-guide';
 import type { Question } from '../../../rules/tree';
@@ -88,15 +87,13 @@ export function ToolFields({ start, isNew, others, questions, catalogue, onSave 
           </select>
         </Field>
       </div>
-      {!isUpgradePending(METHODS_LEVEL) && (
-        <Field label="Edition" hint="For the methods, such as “2016 edition”.">
-          <input
-            maxLength={100}
-            value={about.edition ?? ''}
-            onInput={(event) => setAbout({ edition: event.currentTarget.value || undefined })}
-          />
-        </Field>
-      )}
+      <Field label="Edition" hint="For the methods, such as “2016 edition”.">
+        <input
+          maxLength={100}
+          value={about.edition ?? ''}
+          onInput={(event) => setAbout({ edition: event.currentTarget.value || undefined })}
+        />
+      </Field>
       <Field label="Citation" hint="For the methods.">
         <textarea
           rows={2}
@@ -117,7 +114,7 @@ export function ToolFields({ start, isNew, others, questions, catalogue, onSave 
       >
         <textarea rows={8} value={lines} onInput={(event) => setLines(event.currentTarget.value)} />
       </Field>
-      {!isNew && present.length > 0 && !isUpgradePending(READING_GUIDES_LEVEL) && (
+      {!isNew && present.length > 0 && (
         <GuideFields items={itemsOf(start)} catalogue={catalogue} typed={guides} onChange={setGuides} />
       )}
       <RatedOptions

@@ -16,7 +16,6 @@ struct evd_grade_sources {
     struct evd_text population;             /* the protocol's */
     /* Only for the people who rate. It adds proposals, suggested sentences and the facts of each domain. */
     const struct evd_protocol_statements *protocol;
-    bool proposes_overall_risks; /* the store's level allows them */
 };
 
 /** In the arena. */
