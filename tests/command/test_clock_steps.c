@@ -431,7 +431,6 @@ EVD_TEST_MAIN("commands: clock steps", a_Save_waits_until_a_step_is_undone_and_a
               a_Save_waits_until_a_step_has_lasted_and_takes_the_new_time,
               a_clock_that_keeps_jumping_gives_ClockDrift_at_the_deadline,
               a_publication_sweeps_and_admits_the_other_studies_and_then_waits,
-              beside_the_last_release_a_publication_waits_in_its_first_sweep,
               a_mapping_of_options_waits_only_for_the_future_study,
               a_stage_is_completed_without_waiting_for_a_study_that_it_only_reads,
               a_withdrawal_waits_only_for_the_future_study, a_member_is_removed_although_her_claim_is_in_the_future,

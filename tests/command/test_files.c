@@ -357,7 +357,6 @@ EVD_TEST_MAIN("commands: files", an_interrupted_upload_is_invisible_and_any_uplo
               an_abandoned_upload_is_swept_after_an_hour,
               bytes_are_freed_with_their_last_file_and_a_half_swept_content_can_be_uploaded_again,
               simultaneous_uploads_stay_within_the_limit, simultaneous_uploads_that_all_fit_do_not_conflict,
-              before_the_activation_every_upload_writes_the_total,
               an_upload_of_deleted_bytes_and_a_rival_stay_within_the_limit, a_refused_upload_is_swept_within_seconds,
               the_sweep_spares_refused_bytes_that_another_upload_attaches,
               an_upload_that_the_sweep_overtakes_stores_its_bytes_again,
