@@ -41,7 +41,7 @@ static enum evd_ctl_exit import_missing(struct evd_ctl *ctl, struct evd_ctl_call
     return evd_ctl_bulk_run(ctl, call);
 }
 
-/* 0.7.0 has no preview, so only the options that it lacks too ask for one. */
+/* A preview sends the file a second time, so only the options for recipes ask for one. */
 static enum evd_ctl_exit load_file(struct evd_ctl *ctl, struct evd_ctl_call file) {
     const bool imports = evd_ctl_has(ctl, EVD_CTL_OPTION_IMPORT);
     enum evd_ctl_exit status = EVD_CTL_DONE;
