@@ -28549,7 +28549,7 @@ paths:
       summary: Purge erased data from the disk now
       description: |-
         For the operator at the control socket; 404 for anyone else. Starts removing erased people and deleted projects from the
-        data directory, which otherwise begins within a minute, or retries after a failure. Follow it with `GET`.
+        data directory, which otherwise begins within a minute, or retries after a failure. It also deletes an upgrade's checkpoint. Follow it with `GET`.
       parameters: []
       responses:
         "200":
@@ -46150,6 +46150,8 @@ components:
         - `oneChange`: A change request holds exactly one command, for the stage in its path.
         - `registeredAndNot`: Give the registration, or say that the review is not registered, but not both.
         - `protocolAndNone`: Say where the protocol is, or that none was prepared, but not both.
+        - `markInFuture`: The date of the mark cannot be in the future.
+        - `markBeforeProject`: The project did not exist then. Choose the day by which the registered protocol was entered here.
         - `searchInFuture`: The date of a search cannot be in the future.
         - `searchWithoutSource`: Name the source that was searched.
         - `notASearch`: Only records that were found in a named source come from a search.
@@ -46367,6 +46369,8 @@ components:
         - oneChange
         - registeredAndNot
         - protocolAndNone
+        - markInFuture
+        - markBeforeProject
         - searchInFuture
         - searchWithoutSource
         - notASearch

@@ -15,7 +15,7 @@ CORE_PROGRAM_TESTS = $(addprefix $(O)/tests/,http/test_daemon http/test_ctl cras
 # These need a program of their own. They replace a function at link time, start themselves again, make keys before main, or
 # have static buffers so large that the leak check would search them for long after every test of the program.
 LONE_SRCS := $(patsubst %,tests/%.c,command/test_sign_in unit/index/test_vfs unit/api/test_edge_files unit/http/test_spool \
-                 $(addprefix store/test_,faults faults_purge faults_space embedded_process) $(addprefix unit/auth/test_,jwks token token_wire) \
+                 $(addprefix store/test_,faults faults_checkpoint faults_purge faults_space embedded_process) $(addprefix unit/auth/test_,jwks token token_wire) \
                  unit/http/test_stream unit/formats/tables/test_xlsx unit/synthesis/formats/sheets/test_result_sheets)
 CORE_SRCS := $(filter-out $(LONE_SRCS),$(patsubst $(O)/%,%.c,$(CORE_TESTS) $(CORE_PROGRAM_TESTS)))
 REST_SRCS := $(filter-out $(LONE_SRCS) $(CORE_SRCS),$(TEST_SRCS) $(PROGRAM_TEST_SRCS))

@@ -10,6 +10,8 @@ struct evd_restore;
 #define EVD_MOVED_MARKER "store-moved"
 /* The name of a restored store until it is whole. */
 #define EVD_RESTORING_STORE "store.restoring"
+/* In the data directory: the store as it was before an upgrade raised its format. */
+#define EVD_UPGRADE_CHECKPOINT "upgrade-checkpoint"
 
 /** Before the runtime opens: refuses a store that was moved away or is half copied, and records a MongoDB restore. */
 bool evd_daemon_check_origin(const struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);

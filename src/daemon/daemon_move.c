@@ -265,10 +265,22 @@ static bool run_move(struct move *move, int data) {
            fputs("The store was moved. Start the daemon with `store` set to this MongoDB URI.\n", move->out) >= 0;
 }
 
+/* No daemon opens this store after the move, so none deletes its checkpoint. */
+static void print_checkpoint(void *out, enum evd_checkpoint_event event, const char *directory, int64_t delete_at_ms) {
+    (void)delete_at_ms;
+    if (event != EVD_CHECKPOINT_DELETED)
+        (void)fprintf(out, "%s holds the store from before its upgrade. Delete it together with the store.\n",
+                      directory);
+}
+
 static bool open_source(struct move *move, const char *path, int data) {
-    const struct evd_embedded_options options = {.directory = evd_text_print(&move->arena, "%s/store", path).bytes,
-                                                 .catalogue = evd_catalogue_stored(),
-                                                 .clock = evd_clock_system()};
+    const struct evd_embedded_options options = {
+        .directory = evd_text_print(&move->arena, "%s/store", path).bytes,
+        .checkpoint = evd_text_print(&move->arena, "%s/" EVD_UPGRADE_CHECKPOINT, path).bytes,
+        .report_checkpoint = print_checkpoint,
+        .progress_self = move->out,
+        .catalogue = evd_catalogue_stored(),
+        .clock = evd_clock_system()};
     if (faccessat(data, "store/CURRENT", F_OK, 0) != 0)
         return evd_daemon_fail(move->error, "The data directory %.300s holds no embedded store.", path);
     move->source = evd_embedded_open(&options, move->error);

@@ -73,7 +73,11 @@ static bool record_restore(struct evd_runtime *runtime, struct evd_restore *rest
 /* `backup` is NULL for a store that other tools have restored in place. */
 static bool record_in_embedded(const struct evd_config *config, const char *directory, const char *backup,
                                struct evd_restore *restore, char *ret_error) {
+    char checkpoint[PATH_BYTES];
+    (void)snprintf(checkpoint, sizeof checkpoint, "%s/" EVD_UPGRADE_CHECKPOINT,
+                   evd_config_text(config, EVD_CONFIG_DATA).bytes);
     const struct evd_embedded_options options = {.directory = directory,
+                                                 .checkpoint = backup == NULL ? checkpoint : NULL,
                                                  .catalogue = evd_catalogue_stored(),
                                                  .clock = evd_clock_system(),
                                                  .free_bytes_floor = EVD_MIB}; /* it writes little */

@@ -11,6 +11,7 @@
 #include "evidenced/store/embedded.h"
 #include "evidenced/store/mongo.h"
 
+#include <limits.h>
 #include <unistd.h>
 
 /* A replica set that restarts has elected a primary by then; a service manager starts this process again. */
@@ -24,28 +25,51 @@ static void log_index_progress(void *log, const char *index, uint64_t records, b
     evd_log_event(log, EVD_LOG_INFO, complete ? "index-built" : "index-building", fields, EVD_COUNT_OF(fields));
 }
 
+static void log_checkpoint(void *log, enum evd_checkpoint_event event, const char *directory, int64_t delete_at_ms) {
+    static const struct {
+        enum evd_log_level level;
+        const char *event, *message;
+    } lines[] = {
+        [EVD_CHECKPOINT_KEPT] = {EVD_LOG_INFO, "checkpoint-kept",
+                                 "To go back, restore this backup with the old release. A purge deletes it earlier."},
+        [EVD_CHECKPOINT_DELETED] = {EVD_LOG_INFO, "checkpoint-deleted", "The backup from before the upgrade is gone."},
+        [EVD_CHECKPOINT_NOT_DELETED] = {EVD_LOG_WARN, "checkpoint-not-deleted",
+                                        "Delete this directory, and any with the suffix .tmp."},
+    };
+    char time[EVD_TIME_TEXT_BYTES + 1] = "";
+    const bool has_time = event != EVD_CHECKPOINT_DELETED;
+    if (has_time) evd_time_format(delete_at_ms, time);
+    const struct evd_log_field fields[] = {EVD_LOG_FIELD_TEXT("directory", evd_text_from(directory)),
+                                           EVD_LOG_FIELD_TEXT("message", evd_text_from(lines[event].message)),
+                                           EVD_LOG_FIELD_TEXT("delete_at", evd_text_from(time))};
+    evd_log_event(log, lines[event].level, lines[event].event, fields, EVD_COUNT_OF(fields) - (has_time ? 0 : 1));
+}
+
 static bool has_unfinished_restore(const struct evd_daemon *daemon) {
     return faccessat(daemon->data, EVD_RESTORING_STORE, F_OK, 0) == 0 && faccessat(daemon->data, "store", F_OK, 0) != 0;
 }
 
 static bool open_embedded(struct evd_daemon *daemon, char *ret_error) {
-    char error[EVD_EMBEDDED_ERROR_BYTES] = "", *directory = NULL;
+    const char *data = evd_config_text(daemon->config, EVD_CONFIG_DATA).bytes;
+    char error[EVD_EMBEDDED_ERROR_BYTES] = "", directory[PATH_MAX], checkpoint[PATH_MAX];
     if (has_unfinished_restore(daemon))
         return evd_daemon_fail(ret_error,
                                "A restore into this data directory did not finish. Run `evidencectl restore` "
                                "again. To start with an empty store instead, delete " EVD_RESTORING_STORE ".");
-    if (asprintf(&directory, "%s/store", evd_config_text(daemon->config, EVD_CONFIG_DATA).bytes) < 0)
-        return evd_daemon_fail(ret_error, "Out of memory at start-up.");
+    if (snprintf(directory, PATH_MAX, "%s/store", data) >= PATH_MAX ||
+        snprintf(checkpoint, PATH_MAX, "%s/" EVD_UPGRADE_CHECKPOINT, data) >= PATH_MAX)
+        return evd_daemon_fail(ret_error, "The path of the data directory is too long.");
     struct evd_embedded_options options = {.directory = directory,
                                            .catalogue = evd_catalogue_stored(),
                                            .clock = daemon->clock,
                                            .may_start_read_only = true,
                                            .progress = log_index_progress,
                                            .progress_self = daemon->log,
+                                           .checkpoint = checkpoint,
+                                           .report_checkpoint = log_checkpoint,
                                            .free_bytes_floor =
                                                evd_config_number(daemon->config, EVD_CONFIG_FREE_MIB) * EVD_MIB};
     daemon->store = evd_embedded_open(&options, error);
-    free(directory);
     return daemon->store != NULL || evd_daemon_fail(ret_error, "%s", error);
 }
 

@@ -4,6 +4,7 @@
 
 void evd_call_start_purge(const struct evd_call *call) {
     evd_store_purge(call->runtime->options.store, 0);
+    evd_store_purge_checkpoint(call->runtime->options.store);
 }
 
 struct evd_purge_state evd_call_purge_state(const struct evd_call *call) {

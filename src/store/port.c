@@ -206,6 +206,10 @@ void evd_store_purge(struct evd_store *store, int64_t wait_ms) {
     if (store->adapter->purge != NULL) store->adapter->purge(store, wait_ms);
 }
 
+void evd_store_purge_checkpoint(struct evd_store *store) {
+    if (store->adapter->purge_checkpoint != NULL) store->adapter->purge_checkpoint(store);
+}
+
 struct evd_purge_state evd_store_purge_state(struct evd_store *store) {
     if (store->adapter->purge_state == NULL) return (struct evd_purge_state){.status = EVD_PURGE_UNSUPPORTED};
     return store->adapter->purge_state(store);

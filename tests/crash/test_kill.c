@@ -54,6 +54,11 @@ static bool landed(enum evd_crash_point point) {
     case EVD_CRASH_TAKEN_OVER: /* no Save comes by here */
     case EVD_CRASH_STEP_CHOSEN:
     case EVD_CRASH_STEP_ANSWERED:
+    case EVD_CRASH_CHECKPOINT_COPIED:
+    case EVD_CRASH_CHECKPOINT_MADE:
+    case EVD_CRASH_FORMAT_RAISED:
+    case EVD_CRASH_INDEX_WRITTEN:
+    case EVD_CRASH_CHECKPOINT_RETIRED:
     case EVD_CRASH_COUNT: break;
     }
     return false;

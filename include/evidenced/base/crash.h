@@ -19,7 +19,12 @@
     X(ANSWER_BEFORE, "answer-before", "the receipt is ready, no byte of it was sent")                                  \
     X(TAKEN_OVER, "taken-over", "an operation of an earlier start was taken over, nothing was done for it")            \
     X(STEP_CHOSEN, "step-chosen", "the next step of an operation is known, nothing of it was run")                     \
-    X(STEP_ANSWERED, "step-answered", "a step of an operation took effect, nothing has followed from it")
+    X(STEP_ANSWERED, "step-answered", "a step of an operation took effect, nothing has followed from it")              \
+    X(CHECKPOINT_COPIED, "checkpoint-copied", "an upgrade's checkpoint has its files, but not its name")               \
+    X(CHECKPOINT_MADE, "checkpoint-made", "an upgrade's checkpoint is whole, the store has its old format")            \
+    X(FORMAT_RAISED, "format-raised", "the store has its new format, nothing was migrated")                            \
+    X(INDEX_WRITTEN, "index-written", "a batch of an index build is stored")                                           \
+    X(CHECKPOINT_RETIRED, "checkpoint-retired", "a checkpoint has lost its name, but none of its files")
 
 enum evd_crash_point {
 #define EVD_CRASH_ENUM(id, name, what) EVD_CRASH_##id,

@@ -37,7 +37,8 @@ struct evd_store_adapter {
     /* Copies the database's last error message. NULL: the adapter records none. */
     void (*complaint)(struct evd_store *, char ret_complaint[EVD_STORE_COMPLAINT_BYTES]);
     void (*close)(struct evd_store *);
-    /* This callback and the next are NULL if the store's format does not encode a level of records (store/level.h). */
+    /* This callback and the next two are NULL if the store's format does not encode a level of records (store/level.h).
+     */
     int (*format_level)(struct evd_store *);
     struct evd_store_result (*raise_format)(struct evd_store *, int level);
     /* NULL: the adapter keeps no index entries of its own. */
@@ -46,6 +47,7 @@ struct evd_store_adapter {
     /* This callback and the next are NULL if a database server owns the files, so that the adapter cannot purge
      * them. */
     void (*purge)(struct evd_store *, int64_t wait_ms);
+    void (*purge_checkpoint)(struct evd_store *);
     struct evd_purge_state (*purge_state)(struct evd_store *);
 };
 

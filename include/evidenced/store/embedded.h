@@ -19,6 +19,12 @@
 
 struct evd_clock;
 
+enum evd_checkpoint_event { EVD_CHECKPOINT_KEPT, EVD_CHECKPOINT_DELETED, EVD_CHECKPOINT_NOT_DELETED };
+
+/** Called during open, or later on one of the store's threads. `delete_at_ms`: the wall time of the next attempt. */
+typedef void evd_checkpoint_reporter(void *self, enum evd_checkpoint_event event, const char *directory,
+                                     int64_t delete_at_ms);
+
 struct evd_embedded_options {
     const char *directory;                 /* copied; used only by the store; created with mode 0700 if missing */
     const struct evd_catalogue *catalogue; /* borrowed for the store's life */
@@ -32,6 +38,10 @@ struct evd_embedded_options {
      * The upgrade from format 4 reports the files that it has written as the index "files". */
     void (*progress)(void *self, const char *index, uint64_t records, bool complete);
     void *progress_self;
+    /* Optional; copied. Before opening raises a store to the floor's format, it makes a backup in this directory, or
+     * fails. The open store deletes that after seven days, or with a purge. Without it, there is no way back. */
+    const char *checkpoint;
+    evd_checkpoint_reporter *report_checkpoint; /* optional; its `self` is progress_self, for the store's life */
 };
 
 /*

@@ -30,4 +30,7 @@ struct evd_purge_state evd_store_purge_state(struct evd_store *store);
 /** Starts a pending purge now, also after a failure. Waits until it is done, fails or lacks space, at most wait_ms. */
 void evd_store_purge(struct evd_store *store, int64_t wait_ms);
 
+/** Starts to delete the backup that an upgrade made, if there is one. The purge is not done until it is gone. */
+void evd_store_purge_checkpoint(struct evd_store *store);
+
 #endif

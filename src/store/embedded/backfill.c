@@ -9,6 +9,8 @@
  */
 #include "internal.h"
 
+#include "evidenced/base/crash.h"
+
 enum { BATCH_ITEMS = 10000, MARKER_KEY_BYTES = 16, COLLECTION_PREFIX_BYTES = 17 };
 
 struct marker {
@@ -56,6 +58,7 @@ static bool write_batch(struct backfill *fill) {
                           fill->store->directory);
     rocksdb_write(fill->store->database.base, fill->store->options.write, fill->batch, &message);
     rocksdb_writebatch_clear(fill->batch);
+    EVD_CRASH_POINT(INDEX_WRITTEN);
     fill->changed = true;
     return succeeded(fill, message);
 }

@@ -16,7 +16,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum {
@@ -398,25 +397,6 @@ static char *open_and_recover(struct evd_database *database, const struct evd_da
     return message;
 }
 
-/* Is there disk space to migrate format 4's chunks? Checked before the format is raised, so the older release can still
- * run. */
-static bool has_room_to_migrate(const struct evd_database *database, const char *directory,
-                                char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
-    uint64_t chunk_bytes = 0;
-    struct statvfs disk;
-    if (database->families[EVD_FAMILY_CHUNKS] == NULL || statvfs(directory, &disk) != 0) return true;
-    (void)rocksdb_property_int_cf(database->base, database->families[EVD_FAMILY_CHUNKS], "rocksdb.live-sst-files-size",
-                                  &chunk_bytes);
-    uintmax_t needed_mib = (chunk_bytes + EVD_LIMIT_STORE_FREE_BYTES) / EVD_MIB;
-    uintmax_t free_mib = (uintmax_t)disk.f_bavail * disk.f_frsize / EVD_MIB;
-    return chunk_bytes == 0 || free_mib >= needed_mib ||
-           EVD_REFUSE(
-               ret_error,
-               "The upgrade copies the full texts in %.200s into files. It needs %ju MiB of free disk space, and "
-               "there are %ju. The previous release can still open the store.",
-               directory, needed_mib, free_mib);
-}
-
 bool evd_database_add_chunks(struct evd_database *database, const struct evd_database_options *options,
                              const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     char *said = NULL;
@@ -438,13 +418,8 @@ bool evd_database_open(struct evd_database *database, const struct evd_database_
     char *said = open_and_recover(&opened, options, directory);
     if (said != NULL) return refuse_by_rocksdb(ret_error, directory, said);
     switch (format_check(opened.base, opened.families, EVD_FAMILY_CHUNKS, directory, ret_error)) {
-    case FORMAT_OURS: break;
-    case FORMAT_OLDER:
-        if (has_room_to_migrate(&opened, directory, ret_error) &&
-            evd_database_write_format(&opened, options, EVD_EMBEDDED_FLOOR_FORMAT, directory, ret_error))
-            break;
-        evd_database_close(&opened);
-        return false;
+    case FORMAT_OURS:
+    case FORMAT_OLDER: break;
     case FORMAT_NONE:
         /* Flush the format key at once. If a damaged log lost it, the store would look like another program's. */
         if (may_create &&

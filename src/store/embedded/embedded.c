@@ -1,5 +1,6 @@
 #include "evidenced/store/embedded.h"
 
+#include "checkpoint.h"
 #include "evidenced/base/reaper.h"
 #include "files.h"
 
@@ -87,6 +88,8 @@ static void embedded_free(struct evd_embedded *store) {
     evd_space_done(&store->space);
     evd_database_options_done(&store->options);
     evd_reaper_close(store->reaper);
+    free(store->checkpoint.directory);
+    free(store->checkpoint.partial);
     free(store->directory);
     free(store);
 }
@@ -117,6 +120,7 @@ static const struct evd_store_adapter embedded_adapter = {
     .txn_close = embedded_txn_close,
     .swap = evd_embedded_swap,
     .purge = evd_embedded_purge,
+    .purge_checkpoint = evd_embedded_purge_checkpoint,
     .purge_state = evd_embedded_purge_state,
     .probe = embedded_probe,
     .has_room = embedded_has_room,
@@ -140,11 +144,25 @@ static void catalogue_check(const struct evd_catalogue *catalogue) {
     }
 }
 
+static bool checkpoint_init(struct evd_checkpoint *checkpoint, const struct evd_embedded_options *options) {
+    checkpoint->delete_at_ms = INT64_MAX;
+    checkpoint->purge_status = EVD_PURGE_DONE;
+    checkpoint->report = options->report_checkpoint;
+    checkpoint->report_self = options->progress_self;
+    if (options->checkpoint == NULL) return true;
+    checkpoint->directory = strdup(options->checkpoint);
+    if (checkpoint->directory != NULL && asprintf(&checkpoint->partial, "%s.tmp", options->checkpoint) >= 0)
+        return true;
+    free(checkpoint->directory);
+    return false;
+}
+
 static struct evd_embedded *embedded_new(const struct evd_embedded_options *options) {
     struct evd_embedded *store = calloc(1, sizeof *store);
     if (store == NULL) return NULL;
     store->directory = strdup(options->directory);
-    if (store->directory == NULL) {
+    if (store->directory == NULL || !checkpoint_init(&store->checkpoint, options)) {
+        free(store->directory);
         free(store);
         return NULL;
     }
@@ -190,6 +208,15 @@ static bool open_database(struct evd_embedded *store, bool leaves_out_damaged,
     return false;
 }
 
+/* Each step does nothing in a store that is up to date. */
+static bool upgrade(struct evd_embedded *store, const struct evd_embedded_options *options,
+                    char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    evd_checkpoint_find(store);
+    if (!evd_embedded_read_format(store, ret_error) || !evd_format_raise_to_floor(store, ret_error)) return false;
+    evd_checkpoint_announce(store);
+    return evd_files_migrate(store, options, ret_error) && evd_indexes_backfill(store, options, ret_error);
+}
+
 static bool embedded_start(struct evd_embedded *store, const struct evd_embedded_options *options,
                            char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     if (mkdir(store->directory, 0700) != 0 && errno != EEXIST)
@@ -207,9 +234,7 @@ static bool embedded_start(struct evd_embedded *store, const struct evd_embedded
     if (!open_database(store, options->leaves_out_damaged, ret_error)) return false;
     char inventory[PATH_MAX]; /* a backup's inventory is invalid once it has been opened */
     if (evd_path_join(store->directory, EVD_INVENTORY_NAME, inventory)) (void)unlink(inventory);
-    if (evd_embedded_read_format(store, ret_error) && evd_files_migrate(store, options, ret_error) &&
-        evd_indexes_backfill(store, options, ret_error) && start_threads(store, ret_error))
-        return true;
+    if (upgrade(store, options, ret_error) && start_threads(store, ret_error)) return true;
     evd_database_close(&store->database);
     return false;
 }

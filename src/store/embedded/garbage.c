@@ -48,6 +48,17 @@ static bool is_bulky(const struct evd_catalogue *catalogue, const struct evd_wri
            (catalogue->is_retired != NULL && catalogue->is_retired(write->key.in));
 }
 
+bool evd_garbage_stage_erasure(const struct evd_embedded *store, const struct evd_write *write, uint64_t sequence,
+                               rocksdb_writebatch_t *batch) {
+    const struct evd_catalogue *catalogue = store->base.catalogue;
+    struct evd_garbage erased = {.key = write->key, .sequence = sequence};
+    if (catalogue->erases == NULL || !catalogue->erases(write, &erased.key.project)) return false;
+    assert(evd_uuid_is_nil(write->key.project));
+    erased.value = evd_clock_wall_ms(store->clock);
+    put(batch, EVD_GARBAGE_ERASED, &erased);
+    return true;
+}
+
 unsigned evd_garbage_stage(const struct evd_embedded *store, const struct evd_write *writes, size_t count,
                            rocksdb_writebatch_t *batch) {
     const struct evd_catalogue *catalogue = store->base.catalogue;
@@ -55,13 +66,7 @@ unsigned evd_garbage_stage(const struct evd_embedded *store, const struct evd_wr
     unsigned kinds = 0;
     for (size_t i = 0; i < count; i++) {
         const struct evd_key *key = &writes[i].key;
-        struct evd_garbage erased = {.key = *key, .sequence = bulky.sequence};
-        if (catalogue->erases != NULL && catalogue->erases(&writes[i], &erased.key.project)) {
-            assert(evd_uuid_is_nil(key->project));
-            erased.value = evd_clock_wall_ms(store->clock);
-            put(batch, EVD_GARBAGE_ERASED, &erased);
-            kinds |= EVD_GARBAGE_ERASED;
-        }
+        if (evd_garbage_stage_erasure(store, &writes[i], bulky.sequence, batch)) kinds |= EVD_GARBAGE_ERASED;
         if (!is_bulky(catalogue, &writes[i])) continue;
         if (bulky.value > 0 && !(bulky.key.in == key->in && evd_uuid_equal(bulky.key.project, key->project))) {
             put(batch, EVD_GARBAGE_BULKY, &bulky);

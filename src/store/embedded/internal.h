@@ -287,6 +287,16 @@ struct evd_reclaim {
     size_t index_prefix_bytes;                  /* 0: no compaction is requested */
 };
 
+/* See checkpoint.h. */
+struct evd_checkpoint {
+    char *directory, *partial;    /* NULL: the store's owner wants none */
+    _Atomic int64_t delete_at_ms; /* wall time; INT64_MAX while there is none */
+    /* The operator's purge: RUNNING while it waits for the deletion, FAILED if that failed, otherwise DONE. */
+    _Atomic enum evd_purge_status purge_status;
+    evd_checkpoint_reporter *report;
+    void *report_self;
+};
+
 struct evd_embedded {
     struct evd_store base;
     const struct evd_clock *clock;
@@ -298,6 +308,7 @@ struct evd_embedded {
     struct evd_space space;
     struct evd_conflicts recent_writes;
     struct evd_reclaim reclaim;
+    struct evd_checkpoint checkpoint;
     pthread_rwlock_t files_lock; /* see files.h */
     struct evd_reaper *reaper;   /* frees the logs and tables that RocksDB deletes, in the background */
     pthread_t recovery;
@@ -310,11 +321,15 @@ struct evd_embedded {
 
 void *evd_recovery_run(void *embedded);
 
+/** Makes a checkpoint and raises the format, if that is below the floor's. On false, the database may be closed. */
+bool evd_format_raise_to_floor(struct evd_embedded *store, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+
 /** Starts the reclaim thread. On false, there is nothing to close. */
 bool evd_reclaim_open(struct evd_embedded *store);
 /** Cancels a running compaction and joins the thread. The recovery thread must not be running. */
 void evd_reclaim_close(struct evd_embedded *store);
 void evd_embedded_purge(struct evd_store *base, int64_t wait_ms);
+void evd_embedded_purge_checkpoint(struct evd_store *base);
 struct evd_purge_state evd_embedded_purge_state(struct evd_store *base);
 /** Asks the reclaim thread to delete unused files, once no snapshot is older than `sequence`. */
 void evd_reclaim_files(struct evd_reclaim *reclaim, uint64_t sequence);

@@ -4,6 +4,8 @@
  */
 #include "reclaim.h"
 
+#include "checkpoint.h"
+
 #include <assert.h>
 #include <errno.h>
 
@@ -144,8 +146,16 @@ static bool retire_files(struct evd_embedded *store, const struct evd_garbage *m
     return false;
 }
 
+static bool spare_checkpoint(const struct evd_garbage *markers, size_t count) {
+    for (size_t i = 0; i < count; i++)
+        if (markers[i].sequence != EVD_GARBAGE_UNDATED) return false;
+    return true;
+}
+
 static enum evd_purge_status purge(struct evd_embedded *store, const struct evd_garbage *markers, size_t count) {
     assert(count > 0);
+    /* First, because that may free the space for the rest. */
+    if (!spare_checkpoint(markers, count) && !evd_checkpoint_delete(store)) return EVD_PURGE_FAILED;
     if (!await_open_snapshots(store)) return EVD_PURGE_FAILED; /* a compaction keeps what a snapshot can see */
     while (store->base.catalogue->files != NULL && !evd_files_collect(store))
         if (!evd_reclaim_await_readers(store)) return EVD_PURGE_FAILED;

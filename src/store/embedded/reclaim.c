@@ -7,6 +7,8 @@
  */
 #include "reclaim.h"
 
+#include "checkpoint.h"
+
 #include "check.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/base/condition.h"
@@ -20,7 +22,8 @@ enum {
     POLL_MS = 50,
     REST_PER_WORK = 9, /* limits purging to a tenth of the time, since any user can trigger it */
     LONGEST_REST_MS = 55000,
-    RETRY_MS = 900000, /* long, because compacting a damaged table makes the store reopen */
+    CLOCK_LOOK_MS = 60000, /* the wall clock may step while the thread waits */
+    RETRY_MS = 900000,     /* long, because compacting a damaged table makes the store reopen */
 };
 
 static const uint64_t least_garbage_bytes = EVD_MIB;
@@ -66,16 +69,22 @@ void evd_reclaim_index_range(struct evd_reclaim *reclaim, const uint8_t *prefix,
     (void)pthread_mutex_unlock(&reclaim->mutex);
 }
 
-static bool is_urgent(const struct evd_reclaim *reclaim) {
-    return reclaim->closing || reclaim->is_hurried || reclaim->index_prefix_bytes > 0;
+static bool is_urgent(const struct evd_embedded *store) {
+    const struct evd_reclaim *reclaim = &store->reclaim;
+    return reclaim->closing || reclaim->is_hurried || reclaim->index_prefix_bytes > 0 ||
+           store->checkpoint.purge_status == EVD_PURGE_RUNNING;
 }
 
 /* Waits for the thread's next round of work. False: the store is closing. */
-static bool await_round(struct evd_reclaim *reclaim) {
+static bool await_round(struct evd_embedded *store) {
+    struct evd_reclaim *reclaim = &store->reclaim;
     (void)pthread_mutex_lock(&reclaim->mutex);
-    while (!is_urgent(reclaim) && reclaim->due_kinds == 0 && !reclaim->has_unused_files)
-        (void)pthread_cond_wait(&reclaim->changed, &reclaim->mutex);
-    for (int64_t until_ms = now_ms() + ROUND_MS, left_ms = ROUND_MS; !is_urgent(reclaim) && left_ms > 0;
+    while (!is_urgent(store) && reclaim->due_kinds == 0 && !reclaim->has_unused_files) {
+        const int64_t left_ms = evd_checkpoint_left_ms(store);
+        if (left_ms <= 0) break;
+        evd_condition_wait(&reclaim->changed, &reclaim->mutex, left_ms < CLOCK_LOOK_MS ? left_ms : CLOCK_LOOK_MS);
+    }
+    for (int64_t until_ms = now_ms() + ROUND_MS, left_ms = ROUND_MS; !is_urgent(store) && left_ms > 0;
          left_ms = until_ms - now_ms())
         evd_condition_wait(&reclaim->changed, &reclaim->mutex, left_ms);
     (void)pthread_mutex_unlock(&reclaim->mutex);
@@ -207,9 +216,20 @@ static void reclaim_erased(struct evd_embedded *store) {
     reclaim->purge_status = status == EVD_PURGE_DONE ? EVD_PURGE_RUNNING : status;
 }
 
+static void reclaim_checkpoint(struct evd_embedded *store) {
+    struct evd_checkpoint *checkpoint = &store->checkpoint;
+    const bool is_requested = checkpoint->purge_status == EVD_PURGE_RUNNING;
+    if (!is_requested && evd_checkpoint_left_ms(store) > 0) return;
+    if (evd_checkpoint_delete(store))
+        checkpoint->purge_status = EVD_PURGE_DONE;
+    else if (is_requested)
+        checkpoint->purge_status = EVD_PURGE_FAILED;
+}
+
 static void *reclaim_run(void *embedded) {
     struct evd_embedded *store = embedded;
-    while (await_round(&store->reclaim)) {
+    while (await_round(store)) {
+        reclaim_checkpoint(store);
         if (!evd_gate_enter(&store->gate, INT64_MAX)) continue;
         if (atomic_exchange(&store->reclaim.has_unused_files, false) && !evd_files_collect(store))
             store->reclaim.has_unused_files = true;
@@ -232,6 +252,8 @@ struct evd_purge_state evd_embedded_purge_state(struct evd_store *base) {
     if (evd_garbage_list(store, EVD_GARBAGE_ERASED, &markers, &count))
         state.status = count == 0 && is_backfilled ? EVD_PURGE_DONE : store->reclaim.purge_status;
     evd_gate_leave(&store->gate);
+    if (state.status == EVD_PURGE_DONE && evd_checkpoint_left_ms(store) != INT64_MAX)
+        state.status = store->checkpoint.purge_status;
     state.pending = count;
     if (state.status == EVD_PURGE_AWAITS_SPACE) state.needed_bytes = store->reclaim.needed_bytes;
     for (size_t i = 0; i < count; i++) {
@@ -255,6 +277,13 @@ void evd_embedded_purge(struct evd_store *base, int64_t wait_ms) {
         if (has_ended && !evd_gate_is_poisoned(&store->gate)) break;
         pause_briefly(&store->reclaim);
     }
+}
+
+void evd_embedded_purge_checkpoint(struct evd_store *base) {
+    struct evd_embedded *store = (struct evd_embedded *)base;
+    if (evd_checkpoint_left_ms(store) == INT64_MAX) return;
+    store->checkpoint.purge_status = EVD_PURGE_RUNNING;
+    wake(&store->reclaim);
 }
 
 static void reclaim_done(struct evd_reclaim *reclaim) {

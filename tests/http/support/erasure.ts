@@ -53,8 +53,8 @@ export function assertInTables(daemon: Daemon): void {
   for (const secret of Object.values(SECRETS)) assert.match(filesWith(dataOf(daemon), secret), /\.sst$/m);
 }
 
-export function assertPurged(daemon: Daemon): void {
+export function assertPurged(daemon: Daemon, directory = dataOf(daemon)): void {
   const { kept, ...erased } = SECRETS;
-  for (const secret of Object.values(erased)) assert.equal(filesWith(dataOf(daemon), secret), '');
-  assert.match(filesWith(dataOf(daemon), kept), /\.sst$/m);
+  for (const secret of Object.values(erased)) assert.equal(filesWith(directory, secret), '');
+  assert.match(filesWith(directory, kept), /\.sst$/m);
 }
