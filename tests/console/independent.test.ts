@@ -163,6 +163,6 @@ story('a default pair is independent, except on the one study that a partner ask
   await sees(ben, 'No extractions are waiting');
 
   const { text } = await partner.get(`${review.path}/exports/methods.txt`);
-  assert.equal(text.match(/Where reviewers voted independently \(n = 2\)/g)!.length, 2);
-  assert.match(text, /The reviewers worked independently \(n = 1\)\. A reviewer had access to .* \(n = 1\)/);
+  assert.equal(text.match(/Where reviewers voted independently \(2 (records|reports)\)/g)!.length, 2);
+  assert.match(text, /The reviewers worked independently \(1 study\)\. A reviewer had access to .* \(1 study\)/);
 });

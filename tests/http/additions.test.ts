@@ -262,7 +262,7 @@ test('a successor who joins later is asked for the studies whose additions the l
   const answers = flatten({ ...means({ Drug: 30, Placebo: 40 }, { listed: 'pain' })(), funder: 'None' });
   await body(cy.post(`${review.session()}/complete`, review.body({}, { answers, formVersion: 2 })));
   await reconcile(review.admin, taskPath(review), choose({ funder: 'None' }));
-  assert.match(await methods(review), /by two reviewers \(n = 1\)\. In all, 3 reviewers took part/);
+  assert.match(await methods(review), /by two reviewers \(1 study\)\. In all, 3 reviewers took part/);
   assert.doesNotMatch(await methods(review), /only some of the reviewers|by one reviewer/);
   await verified(review);
 });

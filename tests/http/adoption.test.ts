@@ -367,7 +367,7 @@ test('moved-in answers wait once for comparison, and the methods say where they 
   await approve(review);
   assert.match(
     (await review.admin.get(`${review.path}/exports/methods.txt`)).text,
-    /were extracted for each study by one reviewer \(n = 3\)\. For 2 studies, answers were recorded in another tool/,
+    /were extracted by one reviewer \(3 studies\)\. \[For 2 studies, answers were recorded in another tool/,
   );
 });
 

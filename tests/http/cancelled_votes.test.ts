@@ -45,7 +45,7 @@ for (const roles of [['reviewer', 'reconciler'], ['reviewer']] as Schemas['Role'
 
     assert.equal(await percent(), '100.00');
     assert.equal((await own(bea)).exposureClass, 'independent');
-    assert.match(await methods(), /Where reviewers voted independently \(n = 1\)/);
+    assert.match(await methods(), /Where reviewers voted independently \(1 record\)/);
     assert.doesNotMatch(await methods(), /changing their vote|could see a colleague/);
     await verified(review);
   });
@@ -84,7 +84,7 @@ test('asking to see the votes after a cancelled one makes the next informed', as
   await body(bea.post(`${review.path}/disclosures`, { stage: screening.stage }));
   await vote(bea, 'include');
   assert.equal(await percent(), null);
-  assert.match(await methods(), /could see a colleague's vote before voting \(n = 1\)/);
+  assert.match(await methods(), /could see a colleague's vote before voting \(1 record\)/);
 });
 
 test('a colleague’s message prevents cancelling only if the vote has shown it', async () => {
@@ -125,7 +125,7 @@ test('an undone vote keeps its conflict in the agreement, whoever votes next and
   const { stamp: settledAt } = await vote(await review.member('reviewer'), 'include');
   assert.equal(await percent(), '0.00');
   const settled = await methods();
-  assert.match(settled, /voted independently \(n = 1\).* 0\.0%/);
+  assert.match(settled, /voted independently \(1 record\).* 0\.0%/);
   const past = async (asOf: string) => (await review.admin.get(`${review.path}/exports/methods.txt?asOf=${asOf}`)).text;
   const earlier = [await past(stamp), await past(settledAt)];
   assert.match(earlier[1]!, / 0\.0%/);

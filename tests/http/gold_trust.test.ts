@@ -124,7 +124,7 @@ test('gold says whether it can be trusted, now and as of any earlier time', asyn
   );
   assert.match(
     (await review.admin.get(`${review.path}/exports/methods.txt`)).text,
-    /without changes \(n = 6\).*no final answers yet \(n = 1\)/s,
+    /reviewers? \(6 studies\).*no final answers yet \(n = 1\)/s,
   );
   for (const name of ['answers.csv', 'answers-long.csv', 'series.csv'])
     assert.match(await made.file(name), /^[^\r]*,gold\/state\r/);

@@ -41,7 +41,7 @@ test('Maybes alone can be a conflict, which is no disagreement', async () => {
   await expectFlow(review, { new_studies: 1, dbr_awaiting_screening: 1 });
   await body(screening.adjudicate(review.admin, (await screening.conflicts())[0]!, 'include'));
   await expectFlow(review, { new_studies: 2 });
-  assert.match(await methods(review), /were the same\)\. A further decision settled other doubts.*\(n = 1\)\.\n/);
+  assert.match(await methods(review), /were the same\)\. A further decision settled other doubts.*\(1 record\)\.\n/);
   await verified(review);
 });
 
@@ -100,8 +100,8 @@ test('the methods count removed studies as the flow does, and no merge as a disa
   await body(abstracts.adjudicate(review.admin, (await abstracts.conflicts())[0]!, 'exclude'));
   await expectFlow(review, { records_screened: 3, dbr_assessed: 2 });
   const text = await methods(review);
-  assert.match(text, /screened by one reviewer \(n = 2\) and by two reviewers \(n = 1\)/);
-  assert.match(text, /assessed by one reviewer \(n = 1\)\. .*removed before a decision \(n = 1\)/);
+  assert.match(text, /screened by one reviewer \(2 records\) and by two reviewers \(1 record\)/);
+  assert.match(text, /assessed by one reviewer \(1 report\)\. .*removed before a decision \(1 report\)/);
   assert.doesNotMatch(text, /Disagreements|kappa/);
   assert.match((await review.admin.get(`${review.path}/prisma.csv`)).text, /Authors’ ’error’, 2/);
 });

@@ -35,7 +35,7 @@ const all = (review: Review, query = '') => Promise.all(files.map((name) => file
 const included = async (review: Review) => cells(await file(review, 'included-studies.csv'), 'Study');
 const excluded = async (review: Review) =>
   cells(await file(review, 'excluded-studies.csv'), 'Study', 'Reason for exclusion', 'Reports');
-const methods = async (review: Review) => (await file(review, 'methods.txt')).replace(/\d+ [A-Z][a-z]+ 20\d\d/g, 'DAY');
+const methods = (review: Review) => file(review, 'methods.txt');
 const now = async (review: Review) => `?asOf=${JSON.parse(await exported(review, 'manifest.json')).cut.asOf}`;
 
 function asAdmin(review: Review, ...words: string[]): string {
@@ -101,13 +101,15 @@ test('the lists and the methods agree with the flow, and earlier ones outlast ev
     'Study 1',
   ]);
   const paragraphs = (await methods(review)).split('\n\n');
-  assert.deepEqual(paragraphs.slice(0, 3), [
-    'Records were identified from Embase (n = 10; imported on DAY) and ICTRP (n = 1; imported on DAY). ' +
+  const first = paragraphs.indexOf('Information sources and searches') + 1;
+  assert.deepEqual(paragraphs.slice(first, first + 4), [
+    'Records were identified from Embase (n = 10) and ICTRP (n = 1). ' +
       '[Add the date on which each source was last searched, and its search strategy.] Duplicates were removed (n = 1).',
-    'Titles and abstracts were screened by one reviewer (n = 7).',
+    'Selection process',
+    'Titles and abstracts were screened by one reviewer (7 records).',
     // 3 of 4 agree, and chance gives 1/2.
-    'Full texts were assessed by two reviewers (n = 5). In all, 2 reviewers took part. Where reviewers voted independently (n = 4), ' +
-      "their agreement was 75.0% (Cohen's kappa = 0.50). Disagreements were settled by a person who had not voted (n = 1).",
+    'Full texts were assessed by two reviewers (5 reports). Where reviewers voted independently (4 reports), ' +
+      "their agreement was 75.0% (Cohen's kappa = 0.50). Disagreements were settled by a person who had not voted (1 report).",
   ]);
   assert.equal((await read(review, `/profiles/${texts.profile}/agreement`)).pairs[0].cohenKappa, '0.500000');
   assert.match(
@@ -162,10 +164,10 @@ test('the lists and the methods agree with the flow, and earlier ones outlast ev
   await settled(review);
   await importCsv(review, 'pmid,title\n99,Late\n', '?source=Scopus');
   assert.deepEqual([await included(review), await excluded(review)], [[], []]);
-  assert.match(await methods(review), /Scopus \(n = 1;.*Full texts were assessed \[no decision is final yet\]/s);
+  assert.match(await methods(review), /Scopus \(n = 1\).*Full texts were assessed \[no decision is final yet\]/s);
   await Screening.add(review, single);
   assert.match((await admin.refused('Malformed', 'GET', `${path}/exports/methods.txt`)).detail, /one order/);
-  assert.match(asAdmin(review, 'methods', '--screening', abstracts.profile), /screened by one reviewer \(n = 7\)/);
+  assert.match(asAdmin(review, 'methods', '--screening', abstracts.profile), /screened by one reviewer \(7 records\)/);
   assert.deepEqual(await all(review, earlier), bytes);
 });
 
@@ -191,7 +193,7 @@ test('a form gives the table of characteristics, its sentences and readable head
   assert.match(await exported(review, 'characteristics.xlsx'), /^PK/);
   assert.match(
     await methods(review),
-    /from \[name the source\] \(n = 3\).*“Data” was filled in for each study by two reviewers \(n = 2\).*without changes \(n = 2\).*no final answers yet \(n = 1\)/s,
+    /from \[name the source\] \(n = 3\).*Data were extracted by two reviewers \(2 studies\).*no final answers yet \(n = 1\)/s,
   );
 
   const [plain, readable] = [
@@ -251,7 +253,7 @@ test('linked reports are listed under their study, and an update lists and descr
     'Moss 2020|noGold',
     'Zorn 2020|noGold',
   ]);
-  assert.match(await methods(review), /counted as part of that study \(n = 1\)/);
+  assert.match(await methods(review), /We treated multiple reports of the same study as one study/);
 
   const old = await step({ count: 5 }),
     previous = (await body(admin.post(`${path}/prisma/reports`, { name: 'Published' }))).id,
@@ -276,13 +278,10 @@ test('linked reports are listed under their study, and an update lists and descr
   const exclusions = await file(review, 'excluded-studies.csv', update),
     text = await file(review, 'methods.txt', update);
   assert.deepEqual(cells(exclusions, 'Title', 'Reports'), ['New|1', 'Wait|1', '|2']);
+  assert.match(text, /\nThis review updates .* Scopus \(n = 5\) and Embase \(n = 1\)\. .*carried over .* \(n = 2\)/);
   assert.match(
     text,
-    /^This review updates .* Scopus \(n = 5; imported on [^)]*\) and Embase \(n = 1\)\. .*carried over .* \(n = 2\)/,
-  );
-  assert.match(
-    text,
-    /screened by one reviewer \(n = 3\).*assessed by one reviewer \(n = 3\).*screened elsewhere \(n = 2\)/s,
+    /screened by one reviewer \(3 records\).*assessed by one reviewer \(3 reports\).*screened elsewhere \(n = 2\)/s,
   );
   assert.deepEqual(
     [asAdmin(review, 'excluded', '--previous', previous), asAdmin(review, 'methods', '--previous', previous)],
@@ -328,7 +327,7 @@ test('import undo, the completion and deletion of stages, and blinding leave the
   const imported = await everything(),
     beforeUndo = Date.now();
   while (Date.now() <= beforeUndo);
-  assert.match(imported[3]!, /Scopus \(n = 1; imported on/);
+  assert.match(imported[3]!, /Scopus \(n = 1\)/);
   await finished(`${path}/imports/${mistake.id}/undo`);
   assert.deepEqual(
     [await everything(), await everything(`?asOf=${new Date(beforeUndo).toISOString()}`)],
@@ -380,5 +379,5 @@ test('the methods span pages of studies, and do not call hand-picked studies pri
   for (const at of [0, 60, 119]) await body(screening.decide(ada, review.studies[at]!, 'include'));
   await ranked(screening);
   assert.deepEqual(await included(review), ['0 n.d.', '119 n.d.', '60 n.d.']);
-  assert.match(await methods(review), /\(n = 120\).*one reviewer \(n = 3\)\.\n.*await a decision \(n = 117\)/s);
+  assert.match(await methods(review), /\(n = 120\).*one reviewer \(3 records\)\.\n.*await a decision \(n = 117\)/s);
 });

@@ -228,7 +228,7 @@ test('a study that is merged, split, removed or retracted is named, a queried on
     ['Ankle 2020|queried', 'Lee 2020|current'],
   );
   const methods = async () => (await review.admin.get(`${review.path}/exports/methods.txt`)).text;
-  assert.match(await methods(), /without changes \(n = 2\).*no final answers yet \(n = 2\)/s);
+  assert.match(await methods(), /reviewers? \(2 studies\).*no final answers yet \(n = 2\)/s);
 
   await republish(review, questions.slice(1), { policy: { completed: 'notCounted' } });
   assert.ok((await leftOut(review)).includes('Lee 2020||outdated'));

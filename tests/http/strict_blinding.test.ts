@@ -103,11 +103,11 @@ test('asking to see one study marks only that study, and the methods count both'
   ]);
   assert.equal((await body(ada.get(`${path}/forms/${review.form}/agreement`))).questions[0].items, 1);
   const text = await methods();
-  assert.match(text, /Where reviewers voted independently \(n = 1\)/);
-  assert.match(text, /could see a colleague's vote before voting \(n = 1\)/);
+  assert.match(text, /Where reviewers voted independently \(1 record\)/);
+  assert.match(text, /could see a colleague's vote before voting \(1 record\)/);
   assert.match(
     text,
-    /The reviewers worked independently \(n = 1\)\. A reviewer had access to a colleague's answers before finishing \(n = 1\)/,
+    /The reviewers worked independently \(1 study\)\. A reviewer had access to a colleague's answers before finishing \(1 study\)/,
   );
 });
 
@@ -346,7 +346,7 @@ test('the methods count a vote that was changed after reading a colleague’s, b
   await body(panel.decide(await review.member('reviewer'), study, 'include'));
   assert.match(
     (await ada.get(`${path}/exports/methods.txt`)).text,
-    /could see a colleague's vote before voting \(n = 1\)/,
+    /could see a colleague's vote before voting \(1 record\)/,
   );
 });
 

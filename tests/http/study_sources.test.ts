@@ -112,7 +112,7 @@ for (const [name, undoesScopus] of [
     await until('a later millisecond', async () => Date.now() > Date.parse(time));
     const methods = async () => (await review.admin.get(`${review.path}/exports/methods.txt?asOf=${time}`)).text;
     const cited = await methods();
-    assert.match(cited, undoesScopus ? /from Embase \(n = 2; [^)]*\)\./ : /from Scopus \(n = 2; [^)]*\)\./);
+    assert.match(cited, undoesScopus ? /from Embase \(n = 2\)\./ : /from Scopus \(n = 2\)\./);
     await undoAsPreviewed(review, embase);
     assert.equal(await methods(), cited);
     await verified(review);

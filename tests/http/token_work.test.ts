@@ -83,7 +83,7 @@ test('final answers that a token sent are not called a person’s', async () => 
   assert.match(await section(review, 'collection'), /two reviewers.*sent answers with a personal token \(n = 1\)/s);
   assert.doesNotMatch(await section(review, 'collection'), /settled|resolved/);
   const { text } = await review.admin.get(`${review.path}/exports/methods.txt`);
-  assert.match(text, /was filled in by two reviewers \(n = 1\)/);
+  assert.match(text, /Data were extracted by two reviewers \(1 study\)/);
 });
 
 test('a change request is marked by how its author sent it, and not by its approval', async () => {

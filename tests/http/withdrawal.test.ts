@@ -76,7 +76,7 @@ test('studies that one person decided from two accounts are screened again, and 
     const id = (await stage.next(ben)).study!;
     await body(stage.decide(ben, id, id === review.studies[0] ? 'include' : 'exclude'));
   }
-  assert.match(await exported(review, 'methods.txt'), /2 reviewers took part.*75\.0% \(Cohen's kappa = 0\.50\)/);
+  assert.match(await exported(review, 'methods.txt'), /by two reviewers.*75\.0% \(Cohen's kappa = 0\.50\)/);
   assert.deepEqual(await past(), earlier);
   assert.deepEqual(await withdraw(review, twin), none);
   await verified(review);

@@ -134,11 +134,11 @@ operations:
     tag: Exports
     summary: Draft the methods of a paper
     description: |
-      Plain text on the sources, the reviewers of each step, their agreement and how conflicts were settled. What the
-      authors must add is in square brackets. The wording may change between releases.
+      The manuscript's methods and search strategies as plain text, without citations. What the authors must add is in
+      square brackets. The wording may change between releases.
 
       It counts only current gold, and says how many studies that leaves out.
-    response: "Records were identified from Embase (n = 212; imported on 1 March 2026).\n"
+    response: "Methods\n\nReview question\n\nDoes aspirin prevent a second stroke?\n"
   ExportManuscript:
     tag: Exports
     summary: Build the manuscript

@@ -40,7 +40,8 @@ export async function expectSources(review: Review, records: Record<string, numb
   assert.deepEqual(items.map(({ source }) => source).sort(), Object.keys(records).sort());
 
   const { text } = await review.admin.get(`${review.path}/exports/methods.txt`);
-  const printed = [...text.matchAll(/(\w+) \(n = (\d+); (?:imported|last searched)/g)];
+  const [sources] = /Records were identified from .*?\)\. /.exec(text) ?? [''];
+  const printed = [...sources.matchAll(/(\w+) \(n = (\d+)[;)]/g)];
   assert.deepEqual(Object.fromEntries(printed.map(([, name, n]) => [name, Number(n)])), records);
   assert.doesNotMatch(text, /searches (also )?covered/);
 

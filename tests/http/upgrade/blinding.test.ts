@@ -39,7 +39,7 @@ testUpgrade(
     const methods = async () => (await ada.get(`${path}/exports/methods.txt`)).text;
     assert.match(
       await methods(),
-      /could be compared \(n = 2\).*some of these records \(n = 1\).*a colleague's vote \(n = 1\)/,
+      /could be compared \(2 records\).*some of these records \(1 record\).*a colleague's vote \(n = 1\)/,
     );
     const before = await methods();
     await body(ada.post(`${path}/blinding`, { blinding: 'strict' }));

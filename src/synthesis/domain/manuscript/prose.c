@@ -71,20 +71,45 @@ void evd_prose_section(struct evd_builder *builder, int level, const char *id, c
     evd_builder_section(builder, level, id, evd_text_from(title));
 }
 
-static void write_block(const struct evd_manuscript_block *block, struct evd_buffer *out) {
-    if (block->kind.value == EVD_BLOCK_LIST_ITEM) evd_buffer_print(out, "- ");
-    for (size_t i = 0; i < block->runs.count; i++) {
-        const struct evd_manuscript_run *run = &block->runs.items[i];
-        if (run->kind.value != EVD_RUN_CITATION)
-            evd_buffer_add_text(out, run->text);
-        else
+static void write_runs(const struct evd_manuscript_run *runs, size_t count, struct evd_buffer *out) {
+    for (size_t i = 0; i < count; i++) {
+        if (runs[i].kind.value != EVD_RUN_CITATION)
+            evd_buffer_add_text(out, runs[i].text);
+        else if (i > 0)
             out->size_bytes--; /* the space before it */
     }
+}
+
+static void write_row(const struct evd_manuscript_row *row, struct evd_buffer *out) {
+    for (size_t i = 0; i < row->cells.count; i++) {
+        evd_buffer_add_byte(out, i == 0 ? '\n' : '\t');
+        write_runs(row->cells.items[i].runs.items, row->cells.items[i].runs.count, out);
+    }
+}
+
+static void write_table(const struct evd_manuscript_table *table, struct evd_buffer *out) {
+    evd_buffer_print(out, EVD_TEXT_FMT ". ", EVD_TEXT_ARG(table->label));
+    write_runs(table->caption.items, table->caption.count, out);
+    for (size_t i = 0; i < table->head.count; i++)
+        write_row(&table->head.items[i], out);
+    for (size_t i = 0; i < table->rows.count; i++)
+        write_row(&table->rows.items[i], out);
+    for (size_t i = 0; i < table->footnotes.count; i++) {
+        const struct evd_manuscript_footnote *note = &table->footnotes.items[i];
+        evd_buffer_print(out, "\n" EVD_TEXT_FMT "%s", EVD_TEXT_ARG(note->mark), note->mark.size_bytes > 0 ? " " : "");
+        write_runs(note->runs.items, note->runs.count, out);
+    }
+}
+
+static void write_block(const struct evd_manuscript_block *block, struct evd_buffer *out) {
+    if (block->kind.value == EVD_BLOCK_LIST_ITEM) evd_buffer_print(out, "- ");
+    write_runs(block->runs.items, block->runs.count, out);
+    evd_buffer_add_text(out, block->text);
+    if (block->table != NULL) write_table(block->table, out);
     evd_buffer_add_byte(out, '\n');
 }
 
-void evd_prose_write_plain(struct evd_builder *builder, struct evd_buffer *out) {
-    const struct evd_manuscript_section *section = evd_builder_document(builder)->sections.items;
+void evd_prose_write_plain(const struct evd_manuscript_section *section, struct evd_buffer *out) {
     for (size_t i = 0; i < section->blocks.count; i++) {
         const struct evd_manuscript_block *block = &section->blocks.items[i];
         if (i > 0 && block->kind.value != EVD_BLOCK_LIST_ITEM) evd_buffer_add_byte(out, '\n');

@@ -120,22 +120,6 @@ void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_s
         form->by_consensus++;
 }
 
-void evd_methods_add_import(struct evd_methods *methods, struct evd_text source, struct evd_text day, bool is_ignored,
-                            struct evd_arena *arena) {
-    for (size_t i = 0; i < methods->imports.count; i++) {
-        struct evd_methods_import *known = &methods->imports.items[i];
-        if (!evd_text_equal(known->source, source)) continue;
-        if (is_ignored && !known->is_ignored) return;
-        if (!is_ignored && known->is_ignored) known->first_day = day;
-        known->last_day = day;
-        known->is_ignored = is_ignored;
-        return;
-    }
-    const struct evd_methods_import first = {
-        .source = evd_text_copy(arena, source), .first_day = day, .last_day = day, .is_ignored = is_ignored};
-    EVD_LIST_PUT(arena, methods->imports, NULL, &first);
-}
-
 bool evd_methods_continue_sheet(const struct evd_methods *methods) {
     return methods->origin != NULL && methods->origin->kind.value == EVD_ORIGIN_SHEET &&
            evd_uuid_is_nil(methods->flow->previous);

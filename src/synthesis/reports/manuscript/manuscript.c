@@ -1,10 +1,11 @@
-/* The manuscript as JSON and as Markdown, alone and in paper.zip. */
+/* The manuscript as JSON and as Markdown, and its methods as plain text, alone and in paper.zip. */
 #include "synthesis/reports/manuscript/manuscript.h"
 
 #include "evidenced/formats/references/reference_write.h"
 #include "evidenced/records/json.h"
 #include "evidenced/synthesis/domain/manuscript/builder.h"
 #include "evidenced/synthesis/domain/manuscript/left_out.h"
+#include "evidenced/synthesis/domain/manuscript/methods/methods.h"
 #include "evidenced/synthesis/domain/manuscript/parts.h"
 #include "evidenced/synthesis/formats/markdown/manuscript.h"
 #include "synthesis/reports/reader/export_read.h"
@@ -37,9 +38,11 @@ unsigned evd_export_manuscript_parts(const struct evd_call *call) {
 static void file_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct file *file = EVD_CALL_STATE(call, file);
     struct evd_report *report = NULL;
-    (void)stream;
+    /* The methods show no findings. */
+    const unsigned parts =
+        stream->part.source == &evd_source_methods ? EVD_MANUSCRIPT_PARTS : evd_export_manuscript_parts(call);
     evd_call_arena(call)->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
-    file->outcome = evd_export_report_read(call, evd_export_manuscript_parts(call), &report);
+    file->outcome = evd_export_report_read(call, parts, &report);
     if (file->outcome.code == EVD_OK) file->outcome = evd_manuscript_read(call, report, &file->manuscript);
 }
 
@@ -61,6 +64,8 @@ static bool file_write(struct evd_call *call, struct evd_export_stream *stream, 
         evd_json_write(&evd_type_manuscript_parts, &parts, out);
     } else if (stream->part.source == &evd_source_manuscript_markdown)
         evd_manuscript_write_markdown(evd_manuscript_requested(call, file->manuscript), out);
+    else if (stream->part.source == &evd_source_methods)
+        evd_methods_write_text(file->manuscript, out);
     else if (stream->part.source == &evd_source_manuscript_references)
         write_ris(evd_manuscript_requested(call, file->manuscript), out);
     else
@@ -72,7 +77,8 @@ static bool file_write(struct evd_call *call, struct evd_export_stream *stream, 
     { .read = file_read, .refuse = file_refuse, .write = file_write, .is_report = true }
 
 const struct evd_export_source evd_source_manuscript = SOURCE, evd_source_manuscript_markdown = SOURCE,
-                               evd_source_manuscript_parts = SOURCE, evd_source_manuscript_references = SOURCE;
+                               evd_source_manuscript_parts = SOURCE, evd_source_manuscript_references = SOURCE,
+                               evd_source_methods = SOURCE;
 
 /* paper.zip */
 
@@ -120,9 +126,21 @@ static void add_document(struct evd_paper *paper, const struct evd_manuscript *m
         add_figures(paper, &manuscript->sections.items[i], name);
 }
 
+static void add_methods(struct evd_paper *paper, const struct evd_manuscript *manuscript) {
+    static const struct evd_paper_file file = {
+        .name = "methods.txt",
+        .about = "The manuscript's methods as plain text. Replace what is in square brackets.",
+        .has_bom = true};
+    struct evd_buffer out = evd_buffer_of(evd_call_arena(paper->call), 8 * EVD_KIB);
+    evd_methods_write_text(manuscript, &out);
+    paper->folder = EVD_TEXT("");
+    evd_paper_add(paper, file, evd_buffer_text(&out));
+}
+
 static void add_files(struct evd_paper *paper, const struct evd_manuscript *manuscript) {
     const struct evd_manuscript_parts parts = evd_manuscript_split(manuscript, evd_call_arena(paper->call));
     evd_manuscript_list_left_out(manuscript, "The manuscript leaves out ", &paper->left_out);
+    add_methods(paper, manuscript);
     add_document(paper, parts.paper, "submission/", "paper",
                  "The methods and main results as Markdown. Replace what is in square brackets.");
     add_document(paper, parts.supplement, "submission/", "supplement", "The paper's supplement as Markdown.");

@@ -2,7 +2,6 @@
 #include "synthesis/reports/paper/paper.h"
 
 #include "evidenced/base/array.h"
-#include "evidenced/synthesis/domain/manuscript/methods/methods.h"
 #include "evidenced/synthesis/formats/figures/flow_write.h"
 #include "synthesis/reports/analyses/analyses.h"
 #include "synthesis/reports/analyses/not_pooled.h"
@@ -57,23 +56,19 @@ static const struct evd_paper_file dropped_files[REFERENCES] = {
 static const struct evd_paper_file diagram_file = {.name = "prisma.svg", .about = "The PRISMA 2020 flow diagram."};
 static const struct evd_paper_file flow_file = {.name = "prisma.csv",
                                                 .about = "Its numbers, for the R package PRISMA2020."};
-static const struct evd_paper_file methods_file = {
-    .name = "methods.txt", .about = "A draft of the methods. Replace what is in square brackets.", .has_bom = true};
 
 static struct evd_buffer empty_buffer(const struct evd_paper *paper) {
     return evd_buffer_of(evd_call_arena(paper->call), 8 * EVD_KIB);
 }
 
-static void add_flow_and_methods(struct evd_paper *paper, bool is_earlier) {
-    struct evd_buffer diagram = empty_buffer(paper), table = empty_buffer(paper), methods = empty_buffer(paper);
+static void add_flow(struct evd_paper *paper, bool is_earlier) {
+    struct evd_buffer diagram = empty_buffer(paper), table = empty_buffer(paper);
     struct evd_flow flow = *paper->report->counted.flow;
     if (is_earlier) flow.as_of = evd_stamp_ms(paper->call->cut.stamp);
     evd_flow_write_svg(&flow, &diagram);
     evd_flow_write_csv(&flow, &table);
-    evd_methods_write_text(&paper->report->methods, &methods);
     evd_paper_add(paper, diagram_file, evd_buffer_text(&diagram));
     evd_paper_add(paper, flow_file, evd_buffer_text(&table));
-    evd_paper_add(paper, methods_file, evd_buffer_text(&methods));
 }
 
 static void add_list(struct evd_paper *paper, const struct evd_report_list *list, const struct evd_paper_file *files,
@@ -167,7 +162,7 @@ static void add_files(struct evd_paper *paper, bool is_earlier) {
     evd_report_count_pooled(paper->call, paper->report);
     paper->folder = EVD_TEXT("");
     evd_paper_add_not_pooled(paper);
-    add_flow_and_methods(paper, is_earlier);
+    add_flow(paper, is_earlier);
 }
 
 static void paper_read(struct evd_call *call, const struct evd_export_stream *stream) {

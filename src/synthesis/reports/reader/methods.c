@@ -11,7 +11,6 @@
 #include "evidenced/migrations/readers/workflow/untracked_exposure.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
-#include "evidenced/synthesis/domain/wording/dates.h"
 #include "evidenced/workflow/gold_standing.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/import_rows.h"
@@ -511,19 +510,6 @@ static void add_extractions(struct evd_call *call, const struct evd_report_metho
     read_late_labels(call, draft->report->methods.protocol, counts, draft->report->totals);
 }
 
-/* Imports. */
-
-static void add_imports(struct evd_call *call, struct evd_report *report) {
-    const struct evd_source_imports *imports =
-        evd_source_imports_read_at(call, report->request.flow_time.searches, report->totals);
-    for (size_t i = 1; i < imports->count; i++) {
-        const struct evd_source_import *import = &imports->items[i];
-        if (import->is_refused || import->requested_at <= report->counted.previous_end_ms) continue;
-        evd_methods_add_import(&report->methods, import->name, evd_day_in_words(import->requested_at, report->totals),
-                               !import->is_search, report->totals);
-    }
-}
-
 void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods *draft) {
     struct evd_report *report = draft->report;
     assert(report->counted.flow != NULL);
@@ -531,7 +517,6 @@ void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods 
     report->methods.flow = report->counted.flow;
     report->methods.previous_end_ms = report->counted.previous_end_ms;
     report->methods.model_runs = evd_reported_runs_read(call, report->workflow, report->request.stamp, report->totals);
-    add_imports(call, report);
     if (report->form_count > 0) read_exposures(call, draft);
     for (size_t form = 0; form < report->form_count; form++)
         add_extractions(call, draft, form);

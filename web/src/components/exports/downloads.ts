@@ -69,7 +69,7 @@ export const MANUSCRIPT_DOWNLOADS: DownloadRow<ManuscriptScope>[] = [
   },
   {
     title: 'Methods',
-    about: 'A draft from the project’s records. What you must add is in square brackets.',
+    about: 'The manuscript’s methods as plain text. What you must add is in square brackets.',
     files: [
       {
         name: 'methods.txt',

@@ -35,8 +35,8 @@ void evd_prose_lines(struct evd_builder *builder, struct evd_text text);
 /** Begin a section whose title is ours. */
 void evd_prose_section(struct evd_builder *builder, int level, const char *id, const char *title);
 
-/** Ends the document, and appends its first section as lines of plain text, without the title and citations. */
-void evd_prose_write_plain(struct evd_builder *builder, struct evd_buffer *out);
+/** Appends a section as plain text, without its title, citations and figures. Tabs separate the cells of a table. */
+void evd_prose_write_plain(const struct evd_manuscript_section *section, struct evd_buffer *out);
 
 static inline bool evd_prose_is_blank(struct evd_text text) {
     return evd_text_trim(text).size_bytes == 0;

@@ -51,22 +51,12 @@ struct evd_methods_form {
     struct evd_late_items *late_items; /* by version, up to that; only those that have studies have labels */
 };
 
-/* The days on which a source's files were imported, as they are printed. */
-struct evd_methods_import {
-    struct evd_text source, first_day, last_day;
-    bool is_ignored; /* all are updates or undone, which count only for studies without another record */
-};
-
 struct evd_methods {
     const struct evd_flow *flow;
     int64_t previous_end_ms; /* the last millisecond of the version that is updated; otherwise 0 */
     const struct evd_protocol *protocol;
     const struct evd_project_origin *origin;           /* NULL unless the review was imported */
     const struct evd_outcome_sorting *outcome_sorting; /* labelled; may be NULL */
-    struct {
-        struct evd_methods_import *items;
-        size_t count;
-    } imports;
     struct evd_methods_screening *screenings;
     struct evd_methods_form *forms;
     size_t screening_count, form_count;
@@ -112,10 +102,6 @@ struct evd_methods_authors {
 /** Count one study of the form. `gold` is NULL if it has none. */
 void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_snapshot *gold,
                           struct evd_methods_authors authors, struct evd_arena *arena);
-
-/** Imports arrive oldest first. An ignored one dates its source only if no other does. */
-void evd_methods_add_import(struct evd_methods *methods, struct evd_text source, struct evd_text day, bool is_ignored,
-                            struct evd_arena *arena);
 
 /** Whether the flow's previous studies are those of an imported spreadsheet, which is no earlier version of a review.
  */

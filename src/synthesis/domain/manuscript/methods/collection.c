@@ -9,14 +9,12 @@
 #include "evidenced/synthesis/domain/wording/outcomes.h"
 
 /* Each study is counted under one of them. Joined by "and", they would read as steps that one study went through. */
-static void add_settlements(const struct evd_methods_form *form, enum evd_methods_style style,
-                            struct evd_builder *builder) {
+static void add_settlements(const struct evd_methods_form *form, struct evd_builder *builder) {
     const struct evd_share settled[] = {
         {"approved without changes", form->approved},
         {"settled by a person who had not filled in the form", form->by_reconciler},
         {"settled by a consensus that one of the reviewers recorded", form->by_consensus}};
-    if (style == EVD_METHODS_TEXT_FILE) evd_prose_shares(builder, "The answers were", settled, EVD_COUNT_OF(settled));
-    for (size_t i = 0, written = 0; style == EVD_METHODS_MANUSCRIPT && i < EVD_COUNT_OF(settled); i++) {
+    for (size_t i = 0, written = 0; i < EVD_COUNT_OF(settled); i++) {
         if (settled[i].n == 0) continue;
         if (written++ == 0)
             evd_prose_shares(builder, "The answers were", &settled[i], 1);
@@ -38,62 +36,37 @@ static void add_settling(const struct evd_methods_form *form, struct evd_builder
 }
 
 /* Answers that were moved in are the named reviewers' work, but those reviewers did not use the form. */
-static void add_extractors(const struct evd_methods_form *form, enum evd_methods_style style,
-                           struct evd_builder *builder) {
-    const bool is_moved = form->moved_in > 0;
-    const struct evd_text start =
-        evd_text_print(evd_builder_arena(builder), "The %sform “" EVD_TEXT_FMT "” %s%s", is_moved ? "data in the " : "",
-                       EVD_TEXT_ARG(form->results->name), is_moved ? "were extracted" : "was filled in",
-                       form->with_token > 0                                ? ""
-                       : form->imported + form->imported_and_extracted > 0 ? " for each other study"
-                                                                           : " for each study");
-    evd_methods_add_team(style == EVD_METHODS_TEXT_FILE ? start.bytes : "Data were extracted", &form->team, style,
-                         builder);
-    if (!is_moved) return;
-    const struct evd_text moved = evd_text_print(
-        evd_builder_arena(builder), "For %s, answers were recorded in another tool and loaded from a file. ",
-        evd_prose_count(builder, form->moved_in, "study", "studies"));
-    if (style == EVD_METHODS_TEXT_FILE) evd_builder_text(builder, moved);
-    evd_builder_gap(builder, EVD_PLACE_AUTHORS, "%sName that tool, and describe how the answers were collected. ",
-                    style == EVD_METHODS_TEXT_FILE ? "" : moved.bytes);
+static void add_extractors(const struct evd_methods_form *form, struct evd_builder *builder) {
+    evd_methods_add_team("Data were extracted", &form->team, builder);
+    if (form->moved_in == 0) return;
+    evd_builder_gap(builder, EVD_PLACE_AUTHORS,
+                    "For %s, answers were recorded in another tool and loaded from a file. "
+                    "Name that tool, and describe how the answers were collected. ",
+                    evd_prose_count(builder, form->moved_in, "study", "studies"));
 }
 
-static void add_imported(const struct evd_methods_form *form, enum evd_methods_style style,
-                         struct evd_builder *builder) {
-    const bool is_file = style == EVD_METHODS_TEXT_FILE;
-    if (is_file)
-        evd_builder_print(builder, "The data in the form “" EVD_TEXT_FMT "” were imported for %s. ",
-                          EVD_TEXT_ARG(form->results->name),
-                          evd_prose_count(builder, form->imported + form->imported_and_extracted, "study", "studies"));
-    evd_prose_counted(builder,
-                      is_file ? "Imported data were compared with a new extraction"
-                              : "Earlier data were compared with a new extraction",
-                      form->imported_and_extracted, "");
-    if (is_file) evd_prose_counted(builder, "Imported data were used without a second extraction", form->imported, "");
+static void add_imported(const struct evd_methods_form *form, struct evd_builder *builder) {
+    evd_prose_counted(builder, "Earlier data were compared with a new extraction", form->imported_and_extracted, "");
     if (form->imported_and_revised > 0)
-        evd_builder_print(builder, "We revised the %s data of %s. ", is_file ? "imported" : "earlier",
+        evd_builder_print(builder, "We revised the earlier data of %s. ",
                           evd_prose_count(builder, form->imported_and_revised, "study", "studies"));
     evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Describe how the imported data were collected. ");
 }
 
-void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_methods_style style,
-                                struct evd_builder *builder) {
+static void add_extraction(const struct evd_methods_form *form, struct evd_builder *builder) {
     if (form->imported + form->imported_and_extracted > 0)
-        add_imported(form, style, builder);
+        add_imported(form, builder);
     else if (form->team.reviewers.count == 0 && form->with_token == 0)
         evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "The form “" EVD_TEXT_FMT "” has no usable answers yet. ",
                         EVD_TEXT_ARG(form->results->name));
-    add_extractors(form, style, builder);
+    add_extractors(form, builder);
     evd_prose_counted(builder, "The reviewers worked independently", form->by_class[EVD_EXPOSURE_INDEPENDENT], "");
     evd_prose_counted(builder, "A reviewer had access to a colleague's answers before finishing",
                       form->by_class[EVD_EXPOSURE_INFORMED], "");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS,
                           "It is not recorded whether a reviewer had seen a colleague's answers",
                           form->by_class[EVD_EXPOSURE_UNKNOWN], "Say whether they had.");
-    if (style == EVD_METHODS_TEXT_FILE)
-        add_settlements(form, style, builder);
-    else
-        add_settling(form, builder);
+    add_settling(form, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "A program sent answers with a personal token", form->with_token,
                           EVD_METHODS_TOKEN_QUESTION);
     evd_methods_add_late_items(form, builder);
@@ -114,16 +87,6 @@ static void add_measurement(const struct evd_listed_outcome *outcome, struct evd
                          EVD_TEXT_ARG(outcome->times.items[i]));
 }
 
-/* "Overall survival (time point: 5 years; primary outcome; unwanted event: death)" */
-static void add_outcome(const struct evd_question_option *option, bool is_imported, struct evd_builder *builder) {
-    struct evd_buffer about;
-    evd_buffer_init(&about, evd_builder_arena(builder), 0);
-    if (!is_imported) add_measurement(option->outcome, &about);
-    evd_outcome_add_meaning(option->outcome, &about);
-    evd_builder_text(builder, option->label);
-    if (about.size_bytes > 0) evd_builder_print(builder, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(evd_buffer_text(&about)));
-}
-
 static bool is_listed_outcome(const struct evd_question *question, const struct evd_question_option *option) {
     return evd_question_measure(question) == EVD_MEASURE_LISTED_OUTCOME && option->outcome != NULL;
 }
@@ -142,26 +105,6 @@ static void ask_for_outcomes(const struct evd_result_form *form, struct evd_buil
         evd_builder_gap_at(builder, EVD_PLACE_FORMS, form->id, "List the outcomes for which results were sought. ");
 }
 
-/* An import lists each outcome with the unit of its first result, which other studies need not share. */
-static void add_outcomes(const struct evd_methods_form *counts, const char *start, struct evd_builder *builder) {
-    const struct evd_result_form *form = counts->results;
-    const struct evd_form_version *version = evd_definition_version(form->definition);
-    size_t count = 0;
-    for (size_t i = 0; i < version->questions.count; i++) {
-        const struct evd_question *question = &version->questions.items[i];
-        for (size_t at = 0; at < question->options.count; at++) {
-            const struct evd_question_option *option = &question->options.items[at];
-            if (!is_listed_outcome(question, option)) continue;
-            evd_builder_print(builder, "%s", count++ == 0 ? start : "; ");
-            add_outcome(option, counts->imported + counts->imported_and_extracted > 0, builder);
-        }
-    }
-    if (count > 0)
-        evd_builder_print(builder, ". ");
-    else
-        ask_for_outcomes(form, builder);
-}
-
 /* The parts of a result and the judgements of bias have sentences of their own. */
 static bool is_item(const struct evd_result_form *form, const struct evd_question *question) {
     const uint64_t descriptive = EVD_MEASURE_BIT(EVD_NONE_OF_measure) | EVD_MEASURES(ARM) | EVD_MEASURES(DESIGN);
@@ -173,39 +116,6 @@ static bool is_item(const struct evd_result_form *form, const struct evd_questio
 
 static bool is_only_imported(const struct evd_methods_form *form) {
     return form->imported > 0 && form->imported_and_extracted == 0 && form->team.reviewers.count == 0;
-}
-
-/* An import adds the questions on the design and the arms even if its file has neither. Returns how many it listed. */
-static size_t add_labels(const struct evd_methods_form *form, const char *start, struct evd_builder *builder) {
-    const struct evd_form_version *version = evd_definition_version(form->results->definition);
-    size_t count = 0;
-    for (size_t i = 0; i < version->questions.count; i++) {
-        const struct evd_question *question = &version->questions.items[i];
-        if (is_item(form->results, question) &&
-            (!is_only_imported(form) || question->measures.value == EVD_NONE_OF_measure))
-            evd_builder_print(builder, "%s" EVD_TEXT_FMT, count++ == 0 ? start : "; ", EVD_TEXT_ARG(question->label));
-    }
-    return count;
-}
-
-void evd_methods_add_items(const struct evd_methods_form *form, struct evd_builder *builder) {
-    const struct evd_result_form *results = form->results;
-    if (is_only_imported(form)) {
-        evd_builder_print(builder, "The imported data are held in the form “" EVD_TEXT_FMT "”",
-                          EVD_TEXT_ARG(results->name));
-        (void)add_labels(form, ", whose items include: ", builder);
-        evd_builder_print(builder, ". ");
-        add_outcomes(form, "It lists these outcomes: ", builder);
-        return;
-    }
-    evd_builder_print(builder, "The form “" EVD_TEXT_FMT "” asked for ", EVD_TEXT_ARG(results->name));
-    if (add_labels(form, "these items: ", builder) == 0)
-        evd_builder_print(builder, "%s",
-                          evd_bias_form_rates_bias(&results->bias) ? "judgements of the risk of bias"
-                          : results->bias.count > 0                ? "an appraisal of each study"
-                                                                   : "study results");
-    evd_builder_print(builder, ". ");
-    add_outcomes(form, "It collected numerical results for these outcomes: ", builder);
 }
 
 /* The import of a review lists an outcome for each analysis with data, be it a reanalysis, and none without data. */
@@ -275,8 +185,11 @@ static const char *imported_outcomes_start(const struct evd_methods *methods, co
     return count == 1 ? "The review had one outcome" : "The review had these outcomes";
 }
 
-/* "Overall survival (time point: 5 years; primary outcome; event: death)" */
-static void add_paper_outcome(const struct evd_question_option *option, bool is_imported, struct evd_builder *builder) {
+/*
+ * "Overall survival (time point: 5 years; primary outcome; event: death)". An import lists each outcome with the unit
+ * of its first result, which other studies need not share.
+ */
+static void add_outcome(const struct evd_question_option *option, bool is_imported, struct evd_builder *builder) {
     const struct evd_outcome_event *event = option->outcome->event;
     struct evd_listed_outcome ranked = *option->outcome;
     struct evd_buffer about;
@@ -292,8 +205,8 @@ static void add_paper_outcome(const struct evd_question_option *option, bool is_
     if (about.size_bytes > 0) evd_builder_print(builder, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(evd_buffer_text(&about)));
 }
 
-static void add_paper_outcomes(const struct evd_methods *methods, const struct evd_methods_form *form,
-                               struct evd_builder *builder) {
+static void add_outcomes(const struct evd_methods *methods, const struct evd_methods_form *form,
+                         struct evd_builder *builder) {
     const struct paper_outcomes outcomes =
         paper_outcomes_of(form, methods->outcome_sorting, evd_builder_arena(builder));
     size_t count = outcomes.count;
@@ -310,7 +223,7 @@ static void add_paper_outcomes(const struct evd_methods *methods, const struct e
                                              : "We sought results for these outcomes");
     for (size_t i = 0; i < outcomes.count; i++) {
         if (count > 1) evd_builder_list_item(builder);
-        add_paper_outcome(&outcomes.items[i], form->imported + form->imported_and_extracted > 0, builder);
+        add_outcome(&outcomes.items[i], form->imported + form->imported_and_extracted > 0, builder);
     }
     for (int64_t seq = 2; seq <= last_seq; seq++)
         for (size_t i = 0; i < form->late_items[seq].removed.count; i++) {
@@ -324,11 +237,11 @@ static void add_paper_outcomes(const struct evd_methods *methods, const struct e
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Name any outcome that was sought but that no study reported. ");
 }
 
-/* The same for a paper, which names no form. An import's items are only the headings of its file. */
-static void add_paper_items(const struct evd_methods *methods, const struct evd_methods_form *form,
-                            struct evd_builder *builder) {
+/* A paper names no form. An import's items are only the headings of its file. */
+static void add_items(const struct evd_methods *methods, const struct evd_methods_form *form,
+                      struct evd_builder *builder) {
     const struct evd_form_version *version = evd_definition_version(form->results->definition);
-    add_paper_outcomes(methods, form, builder);
+    add_outcomes(methods, form, builder);
     for (size_t i = 0, count = 0; !is_only_imported(form) && i < version->questions.count; i++) {
         if (!is_item(form->results, &version->questions.items[i])) continue;
         if (count++ == 0) evd_builder_print(builder, "We extracted the following information:");
@@ -365,7 +278,7 @@ static void write_items(const struct evd_methods *methods, struct evd_builder *b
     }
     for (size_t i = 0; i < methods->form_count; i++) {
         evd_builder_paragraph(builder);
-        add_paper_items(methods, &methods->forms[i], builder);
+        add_items(methods, &methods->forms[i], builder);
     }
 }
 
@@ -378,11 +291,11 @@ void evd_methods_write_collection(const struct evd_methods *methods, struct evd_
     for (const struct evd_methods_form *form = methods->forms; form < methods->forms + methods->form_count; form++) {
         evd_builder_paragraph(builder);
         if (methods->form_count > 1) evd_builder_strong(builder, EVD_TEXT_FMT ". ", EVD_TEXT_ARG(form->results->name));
-        evd_methods_add_extraction(form, EVD_METHODS_MANUSCRIPT, builder);
+        add_extraction(form, builder);
         if (form->by_reconciler + form->by_consensus + form->revised == 0) continue;
         evd_builder_begin_supplement(builder);
         if (methods->form_count > 1) evd_builder_strong(builder, EVD_TEXT_FMT ". ", EVD_TEXT_ARG(form->results->name));
-        add_settlements(form, EVD_METHODS_MANUSCRIPT, builder);
+        add_settlements(form, builder);
         evd_builder_end_supplement(builder);
     }
     evd_prose_lines(builder, contact);

@@ -1,4 +1,4 @@
-/* The question, the criteria and the software, and the arrangement of methods.txt. */
+/* The question, the criteria and the software. */
 #include "synthesis/domain/manuscript/methods/parts.h"
 
 static bool repeats_criteria(const struct evd_methods *methods, size_t at) {
@@ -29,14 +29,14 @@ static void introduce_criteria(const struct evd_methods_screening *screening, bo
     evd_builder_print(builder, " were as follows.");
 }
 
-/* In the manuscript, the heading introduces a single set of criteria. */
-static void add_criteria(const struct evd_methods *methods, enum evd_methods_style style, struct evd_builder *builder) {
+/* The heading introduces a single set of criteria. */
+static void add_criteria(const struct evd_methods *methods, struct evd_builder *builder) {
     bool differ = count_criteria(methods) > 1;
     for (size_t i = 0; i < methods->screening_count; i++) {
         const struct evd_methods_screening *screening = &methods->screenings[i];
         if (evd_prose_is_blank(screening->criteria) || repeats_criteria(methods, i)) continue;
         evd_builder_paragraph(builder);
-        if (differ || style == EVD_METHODS_TEXT_FILE) introduce_criteria(screening, differ, builder);
+        if (differ) introduce_criteria(screening, differ, builder);
         evd_prose_lines(builder, screening->criteria);
     }
 }
@@ -102,7 +102,7 @@ void evd_methods_write_question(const struct evd_methods *methods, struct evd_bu
     ask_for_scope(statements, builder);
     evd_prose_section(builder, 2, "criteria", "Eligibility criteria");
     if (!has_criteria(methods)) evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "Add the eligibility criteria.");
-    add_criteria(methods, EVD_METHODS_MANUSCRIPT, builder);
+    add_criteria(methods, builder);
     evd_builder_begin_supplement(builder);
     add_reasons(methods, builder);
 }
@@ -113,32 +113,17 @@ void evd_methods_write_software(const char *version, bool has_analyses, struct e
                       has_analyses ? " and analyse the data" : "");
 }
 
-/* methods.txt. */
-
-static void add_ending(const struct evd_methods *methods, struct evd_builder *builder) {
-    const struct evd_text contact = methods->protocol->statements->author_contact;
-    bool lacks_criteria = !has_criteria(methods), lacks_contact = evd_prose_is_blank(contact);
-    evd_builder_paragraph(builder);
-    evd_methods_add_selection_gaps(methods, builder);
-    evd_prose_sentence(builder, contact);
-    evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Add %s%s%s%sthe methods of synthesis. ",
-                    lacks_criteria ? "the eligibility criteria" : "", lacks_criteria && lacks_contact ? ", " : "",
-                    lacks_contact ? "any contact with study authors" : "",
-                    lacks_criteria || lacks_contact ? ", and " : "");
-    evd_builder_print(builder, "The review was managed in evidenced. ");
-}
-
-void evd_methods_write_text(const struct evd_methods *methods, struct evd_buffer *out) {
-    struct evd_builder *builder = evd_builder_new(out->arena);
-    evd_prose_section(builder, 1, "methods", "Methods");
-    evd_methods_add_sources(methods, EVD_METHODS_TEXT_FILE, builder);
-    evd_methods_add_screenings(methods, EVD_METHODS_TEXT_FILE, builder);
-    for (size_t i = 0; i < methods->form_count; i++) {
-        evd_builder_paragraph(builder);
-        evd_methods_add_extraction(&methods->forms[i], EVD_METHODS_TEXT_FILE, builder);
-        evd_methods_add_items(&methods->forms[i], builder);
+void evd_methods_write_text(const struct evd_manuscript *manuscript, struct evd_buffer *out) {
+    const size_t start = out->size_bytes;
+    bool is_wanted = false;
+    for (size_t i = 0; i < manuscript->sections.count; i++) {
+        const struct evd_manuscript_section *section = &manuscript->sections.items[i];
+        if (section->level == 1)
+            is_wanted =
+                evd_text_equal(section->id, EVD_TEXT("methods")) || evd_text_equal(section->id, EVD_TEXT("strategies"));
+        if (!is_wanted) continue;
+        evd_buffer_print(out, "%s" EVD_TEXT_FMT "\n%s", out->size_bytes > start ? "\n" : "",
+                         EVD_TEXT_ARG(section->title), section->blocks.count > 0 ? "\n" : "");
+        evd_prose_write_plain(section, out);
     }
-    add_criteria(methods, EVD_METHODS_TEXT_FILE, builder);
-    add_ending(methods, builder);
-    evd_prose_write_plain(builder, out);
 }

@@ -8,14 +8,13 @@
 
 #include <math.h>
 
-void evd_methods_add_team(const char *start, const struct evd_methods_team *team, enum evd_methods_style style,
-                          struct evd_builder *builder) {
+void evd_methods_add_team(const char *start, const struct evd_methods_team *team, struct evd_builder *builder) {
     const struct evd_share shares[] = {{"by one reviewer", team->studies[0]},
                                        {"by two reviewers", team->studies[1]},
                                        {"by three or more reviewers", team->studies[2]}};
     evd_prose_shares(builder, start, shares, EVD_COUNT_OF(shares));
     /* That one pair did all the work goes without saying. */
-    bool is_obvious = team->reviewers.count == 2 && team->studies[0] == 0 && style == EVD_METHODS_MANUSCRIPT;
+    bool is_obvious = team->reviewers.count == 2 && team->studies[0] == 0;
     if (team->reviewers.count > 1 && !is_obvious)
         evd_builder_print(builder, "In all, %zu reviewers took part. ", team->reviewers.count);
 }
@@ -49,8 +48,7 @@ static void add_agreement(const struct evd_methods_screening *screening, struct 
                           "Say whether they had.");
 }
 
-static void add_settlements(const struct evd_methods_screening *screening, enum evd_methods_style style,
-                            struct evd_builder *builder) {
+static void add_settlements(const struct evd_methods_screening *screening, struct evd_builder *builder) {
     const struct evd_share settled[] = {{"by a person who had not voted", screening->by_adjudicator},
                                         {"by a consensus that one of the reviewers recorded", screening->by_consensus},
                                         {"by majority vote", screening->by_majority},
@@ -60,12 +58,8 @@ static void add_settlements(const struct evd_methods_screening *screening, enum 
                       "A further decision settled other doubts, such as Maybe votes or duplicates with different "
                       "outcomes",
                       screening->other_doubts, "");
-    if (style == EVD_METHODS_MANUSCRIPT)
-        evd_prose_counted(builder, "A lead of the review overruled the reviewers' decision, and recorded the reason",
-                          screening->overruled, "");
-    else
-        evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "The reviewers' decision was overruled", screening->overruled,
-                              "Say by whom and why.");
+    evd_prose_counted(builder, "A lead of the review overruled the reviewers' decision, and recorded the reason",
+                      screening->overruled, "");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "Some decisions were made without a reviewer's vote",
                           screening->without_votes, "Say by whom and why.");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "Some of these decisions were made in another tool",
@@ -73,12 +67,12 @@ static void add_settlements(const struct evd_methods_screening *screening, enum 
 }
 
 static void add_screening(const struct evd_methods *methods, const struct evd_methods_screening *screening,
-                          enum evd_methods_style style, struct evd_builder *builder) {
+                          struct evd_builder *builder) {
     struct evd_arena *arena = evd_builder_arena(builder);
     const char *start = screening->is_full_text ? "Full texts were assessed" : "Titles and abstracts were screened";
-    if (screening->name.size_bytes > 0 && (style == EVD_METHODS_TEXT_FILE || screening->team.reviewers.count == 0))
+    if (screening->name.size_bytes > 0 && screening->team.reviewers.count == 0)
         start = evd_text_print(arena, "%s against “" EVD_TEXT_FMT "”", start, EVD_TEXT_ARG(screening->name)).bytes;
-    if (screening->name.size_bytes > 0 && style == EVD_METHODS_MANUSCRIPT && screening->team.reviewers.count > 0)
+    if (screening->name.size_bytes > 0 && screening->team.reviewers.count > 0)
         evd_builder_strong(builder, EVD_TEXT_FMT ". ", EVD_TEXT_ARG(screening->name));
     bool has_nothing_new = methods->previous_end_ms != 0 && evd_methods_awaiting(methods) == 0;
     if (screening->team.reviewers.count == 0 && screening->with_token == 0 && methods->origin == NULL &&
@@ -87,7 +81,7 @@ static void add_screening(const struct evd_methods *methods, const struct evd_me
         evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "no decision is final yet");
         evd_builder_print(builder, ". ");
     }
-    evd_methods_add_team(start, &screening->team, style, builder);
+    evd_methods_add_team(start, &screening->team, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS,
                           screening->is_full_text
                               ? "A program sent a vote or decision on full texts with a personal token"
@@ -107,28 +101,19 @@ static void add_screening(const struct evd_methods *methods, const struct evd_me
                       screening->ratings.items > 0 ? "The agreement leaves those votes out. " : "");
     evd_prose_counted_gap(builder, EVD_PLACE_CONFLICTS, "The agreement includes records without a final decision",
                           screening->undecided, "Decide them.");
-    add_settlements(screening, style, builder);
+    add_settlements(screening, builder);
 }
 
-void evd_methods_add_screenings(const struct evd_methods *methods, enum evd_methods_style style,
-                                struct evd_builder *builder) {
-    const struct evd_project_origin *origin = methods->origin;
-    bool has_no_decisions = origin != NULL && origin->kind.value == EVD_ORIGIN_SHEET && origin->excluded == 0;
+static void add_screenings(const struct evd_methods *methods, struct evd_builder *builder) {
     evd_builder_paragraph(builder);
-    if (style == EVD_METHODS_TEXT_FILE)
-        evd_prose_counted(builder,
-                          has_no_decisions
-                              ? "The studies in the imported spreadsheet were taken as included"
-                              : "The decisions to include or exclude the imported records came with the file",
-                          methods->imported, "Those records were not screened again. ");
     if (methods->imported > 0)
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Describe how the imported studies were selected.");
     for (size_t i = 0; i < methods->screening_count; i++) {
         const struct evd_counted_unit unit = *evd_builder_unit(builder);
-        if (style == EVD_METHODS_MANUSCRIPT && methods->screenings[i].is_full_text)
+        if (methods->screenings[i].is_full_text)
             *evd_builder_unit(builder) = (struct evd_counted_unit){.one = "report", .many = "reports"};
         evd_builder_paragraph(builder);
-        add_screening(methods, &methods->screenings[i], style, builder);
+        add_screening(methods, &methods->screenings[i], builder);
         *evd_builder_unit(builder) = unit;
     }
     evd_methods_add_model_runs(methods, builder);
@@ -149,7 +134,7 @@ static void add_removed(const struct evd_methods *methods, struct evd_builder *b
         methods->removed, has_agreement ? "The agreement leaves them out. Say why they were removed." : "Say why.");
 }
 
-void evd_methods_add_selection_gaps(const struct evd_methods *methods, struct evd_builder *builder) {
+static void add_selection_gaps(const struct evd_methods *methods, struct evd_builder *builder) {
     const struct evd_flow_count *counts = methods->flow->counts.items;
     if (methods->screening_count == 0)
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "No screening is recorded. Describe it. ");
@@ -173,7 +158,7 @@ void evd_methods_write_selection(const struct evd_methods *methods, struct evd_b
     if (methods->previous_end_ms != 0)
         evd_builder_print(builder, "We describe the selection and the exclusions of this update. The previous version "
                                    "reports on the records of earlier searches. ");
-    evd_methods_add_screenings(methods, EVD_METHODS_MANUSCRIPT, builder);
+    add_screenings(methods, builder);
     evd_builder_paragraph(builder);
-    evd_methods_add_selection_gaps(methods, builder);
+    add_selection_gaps(methods, builder);
 }

@@ -90,29 +90,17 @@ static void add_name(struct evd_text name, struct evd_builder *builder) {
         evd_builder_gap(builder, EVD_PLACE_SEARCHES, "name the source");
 }
 
-static struct evd_text dates_of(const struct evd_methods *methods, const struct source *source,
-                                enum evd_methods_style style, struct evd_arena *arena) {
-    if (source->date.size_bytes > 0) {
-        const struct evd_text day = evd_date_in_words(source->date, arena);
-        return evd_text_print(arena, "last searched on " EVD_TEXT_FMT, EVD_TEXT_ARG(day));
-    }
-    for (size_t i = 0; style == EVD_METHODS_TEXT_FILE && i < methods->imports.count; i++) {
-        const struct evd_methods_import *import = &methods->imports.items[i];
-        if (!evd_text_equal(import->source, source->name)) continue;
-        if (evd_text_equal(import->first_day, import->last_day))
-            return evd_text_print(arena, "imported on " EVD_TEXT_FMT, EVD_TEXT_ARG(import->first_day));
-        return evd_text_print(arena, "imported between " EVD_TEXT_FMT " and " EVD_TEXT_FMT,
-                              EVD_TEXT_ARG(import->first_day), EVD_TEXT_ARG(import->last_day));
-    }
-    return EVD_TEXT("");
+static struct evd_text dates_of(const struct source *source, struct evd_arena *arena) {
+    if (source->date.size_bytes == 0) return EVD_TEXT("");
+    const struct evd_text day = evd_date_in_words(source->date, arena);
+    return evd_text_print(arena, "last searched on " EVD_TEXT_FMT, EVD_TEXT_ARG(day));
 }
 
 /* "Embase via Ovid (n = 212; last searched on 1 March 2026), ..." */
-static void add_list(const struct evd_methods *methods, struct sources sources, enum evd_methods_style style,
-                     struct evd_builder *builder) {
+static void add_list(struct sources sources, struct evd_builder *builder) {
     for (size_t i = 0; i < sources.count; i++) {
         const struct source *source = &sources.items[i];
-        const struct evd_text dates = dates_of(methods, source, style, evd_builder_arena(builder));
+        const struct evd_text dates = dates_of(source, evd_builder_arena(builder));
         evd_builder_print(builder, "%s", evd_list_separator(i, sources.count));
         add_name(source->name, builder);
         if (!evd_prose_is_blank(source->platform) && !evd_text_equal_ignoring_case(source->platform, source->name))
@@ -157,7 +145,7 @@ static void ask_for(const char *what, struct sources sources, bool (*lacks)(cons
                     EVD_TEXT_ARG(evd_buffer_text(&names)));
 }
 
-static void add_gaps(struct sources sources, enum evd_methods_style style, struct evd_builder *builder) {
+static void add_gaps(struct sources sources, struct evd_builder *builder) {
     if (count_lacking(sources, lacks_date) == sources.count &&
         count_lacking(sources, lacks_strategy) == sources.count) {
         evd_builder_gap(builder, EVD_PLACE_SEARCHES,
@@ -165,32 +153,12 @@ static void add_gaps(struct sources sources, enum evd_methods_style style, struc
         return;
     }
     ask_for("the date of each search of", sources, lacks_date, builder);
-    if (style == EVD_METHODS_TEXT_FILE) ask_for("the strategy of each search of", sources, lacks_strategy, builder);
 }
 
 static void ask_about_kept_records(const struct evd_flow *flow, struct evd_builder *builder) {
     for (size_t i = 0; i < flow->warnings.count; i++)
         if (evd_flow_warning_kind(flow, i) == EVD_WARNS_OF_KEPT_RECORDS)
             evd_builder_gap(builder, EVD_PLACE_AUTHORS, EVD_TEXT_FMT " ", EVD_TEXT_ARG(flow->warnings.items[i]));
-}
-
-static void add_origin(const struct evd_project_origin *origin, struct evd_builder *builder) {
-    const struct evd_share studies[] = {{"included studies", origin->included},
-                                        {"excluded studies", origin->excluded},
-                                        {"studies awaiting classification", origin->awaiting},
-                                        {"ongoing studies", origin->ongoing}};
-    struct evd_arena *arena = evd_builder_arena(builder);
-    const struct evd_text day = evd_day_in_words(origin->imported_at, arena),
-                          searched = evd_date_in_words(origin->searched_on, arena);
-    evd_builder_print(builder, "Studies were imported on " EVD_TEXT_FMT " from %s", EVD_TEXT_ARG(day),
-                      origin->kind.value == EVD_ORIGIN_SHEET ? "a spreadsheet" : "a RevMan file");
-    if (origin->title.size_bytes > 0)
-        evd_builder_print(builder, " of the review “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(origin->title));
-    if (origin->doi.size_bytes > 0) evd_builder_print(builder, " (doi:" EVD_TEXT_FMT ")", EVD_TEXT_ARG(origin->doi));
-    evd_builder_print(builder, ". ");
-    evd_prose_shares(builder, "It held", studies, EVD_COUNT_OF(studies));
-    if (searched.size_bytes > 0)
-        evd_builder_print(builder, "It gives " EVD_TEXT_FMT " as the date of its search. ", EVD_TEXT_ARG(searched));
 }
 
 /* How the studies got into the project is nothing for a paper, but the review that they are from is. */
@@ -207,8 +175,7 @@ static void add_earlier_review(const struct evd_project_origin *origin, struct e
     if (origin->doi.size_bytes == 0) evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Cite that review. ");
 }
 
-void evd_methods_add_sources(const struct evd_methods *methods, enum evd_methods_style style,
-                             struct evd_builder *builder) {
+static void add_sources(const struct evd_methods *methods, struct evd_builder *builder) {
     const struct evd_flow_count *counts = methods->flow->counts.items;
     const struct sources sources = sources_of(methods, evd_builder_arena(builder));
     struct sources counted = {.items = sources.items};
@@ -218,24 +185,22 @@ void evd_methods_add_sources(const struct evd_methods *methods, enum evd_methods
     if (is_update)
         evd_builder_print(builder, "This review updates an earlier version. The numbers for searching and screening "
                                    "are those of the update. ");
-    if (methods->origin != NULL)
-        (style == EVD_METHODS_TEXT_FILE ? add_origin : add_earlier_review)(methods->origin, builder);
+    if (methods->origin != NULL) add_earlier_review(methods->origin, builder);
     if (counted.count > 0 || (sources.count == 0 && methods->origin == NULL && !is_update)) {
         evd_builder_print(builder, "Records were identified from ");
         if (sources.count == 0) evd_builder_gap(builder, EVD_PLACE_SEARCHES, "name the sources");
-        add_list(methods, counted, style, builder);
+        add_list(counted, builder);
     }
     ask_about_kept_records(methods->flow, builder);
     if (counted.count < sources.count) {
         evd_builder_print(builder, "The searches %scovered ", counted.count > 0 ? "also " : "");
-        add_list(methods, (struct sources){sources.items + counted.count, sources.count - counted.count}, style,
-                 builder);
+        add_list((struct sources){sources.items + counted.count, sources.count - counted.count}, builder);
     }
     if (is_update && sources.count == 0)
         evd_builder_gap(builder, EVD_PLACE_SEARCHES,
                         "No search is recorded for this update. Add the searches, or say that there were none. ");
     else
-        add_gaps(sources, style, builder);
+        add_gaps(sources, builder);
     evd_prose_counted(builder, "Duplicates were removed",
                       counts[EVD_FLOW_DUPLICATES].n + counts[EVD_FLOW_OTHER_DUPLICATES].n, "");
     evd_prose_counted(builder,
@@ -243,10 +208,7 @@ void evd_methods_add_sources(const struct evd_methods *methods, enum evd_methods
                           ? "Included studies were identified before these searches"
                           : "Included studies were carried over from the earlier version of the review",
                       counts[EVD_FLOW_PREVIOUS_STUDIES].n - evd_flow_n(methods->flow, EVD_FLOW_DROPPED_STUDIES), "");
-    if (style == EVD_METHODS_TEXT_FILE)
-        evd_prose_counted(builder, "Additional reports of an included study were counted as part of that study",
-                          counts[EVD_FLOW_ADDITIONAL_REPORTS].n, "");
-    else if (counts[EVD_FLOW_ADDITIONAL_REPORTS].n > 0)
+    if (counts[EVD_FLOW_ADDITIONAL_REPORTS].n > 0)
         evd_builder_print(builder, "We treated multiple reports of the same study as one study. ");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "Another tool marked records as ineligible",
                           counts[EVD_FLOW_AUTOMATION].unlisted, "Describe it.");
@@ -278,7 +240,7 @@ void evd_methods_write_sources(const struct evd_methods *methods, struct evd_bui
         has_own |= !is_of_previous_version(methods, search);
     }
     evd_prose_section(builder, 2, "sources", "Information sources and searches");
-    evd_methods_add_sources(methods, EVD_METHODS_MANUSCRIPT, builder);
+    add_sources(methods, builder);
     ask_about_old_searches(methods, builder);
     if (!has_own && !has_previous) return;
     const char *whose = has_own ? " of this update and of earlier searches" : " of the searches before this update";

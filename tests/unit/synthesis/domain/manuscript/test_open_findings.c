@@ -12,7 +12,7 @@ static const char *text_of(const struct evd_open_finding_kind *kinds, size_t cou
     evd_open_findings_write(kinds, count, is_sealed, false, builder);
     if (evd_builder_so_far(builder)->sections.count == 0) return "no section";
     evd_buffer_init(&out, &arena, 256);
-    evd_prose_write_plain(builder, &out);
+    evd_prose_write_plain(evd_builder_document(builder)->sections.items, &out);
     return evd_text_copy(&arena, evd_buffer_text(&out)).bytes;
 }
 

@@ -2,6 +2,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/synthesis/domain/manuscript/methods/methods.h"
+#include "evidenced/synthesis/domain/manuscript/prose.h"
 
 static evd_uuid id_of(uint64_t number) {
     return evd_made_id("test", evd_uuid_nil(), evd_uuid_nil(), number);
@@ -43,16 +44,16 @@ START_TEST(the_methods_say_how_each_study_was_decided) {
         {"", "i", -1, "were screened [no decision is final yet].\n"},
         {"ii", "ii", -1, "100.0% (kappa is undefined, because all votes were the same).\n"},
         {"ie", "ie", -1,
-         "[no decision is final yet]. Where reviewers voted independently (n = 1, including 1 without a final "
+         "[no decision is final yet]. Where reviewers voted independently (1 record, including 1 without a final "
          "decision)"},
         {"ie", "ie", -1, "[The agreement includes records without a final decision (n = 1). Decide them.]\n"},
         {"i", "i", -1, "were screened [no decision is final yet].\n"},
-        {"ie", "ii", -1, "settled by a reviewer changing their vote (n = 1).\n"},
-        {"ie", "iee", -1, "(Cohen's kappa = 0.00). Disagreements were settled by majority vote (n = 1).\n"},
+        {"ie", "ii", -1, "settled by a reviewer changing their vote (1 record).\n"},
+        {"ie", "iee", -1, "(Cohen's kappa = 0.00). Disagreements were settled by majority vote (1 record).\n"},
         {"iee", "iee", -1, "33.3% (Fleiss' kappa = -0.50)"},
         {"ie", "ie", EVD_ADJUDICATION_CONSENSUS,
-         "settled by a consensus that one of the reviewers recorded (n = 1).\n"},
-        {"", "ee", EVD_ADJUDICATION_OVERRULE, "took part. [The reviewers' decision was overruled (n = 1)."},
+         "settled by a consensus that one of the reviewers recorded (1 record).\n"},
+        {"", "ee", EVD_ADJUDICATION_OVERRULE, "overruled the reviewers' decision, and recorded the reason (1 record)."},
     };
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
         struct evd_arena memory;
@@ -70,29 +71,14 @@ START_TEST(the_methods_say_how_each_study_was_decided) {
                                             .protocol = &protocol,
                                             .screenings = &screening,
                                             .screening_count = 1};
-        evd_methods_write_text(&methods, &out);
+        struct evd_builder *builder = evd_builder_new(&memory);
+        evd_prose_section(builder, 1, "methods", "Methods");
+        evd_methods_write_selection(&methods, builder);
+        evd_methods_write_text(evd_builder_document(builder), &out);
         const char *text = evd_text_copy(&memory, evd_buffer_text(&out)).bytes;
         ck_assert_msg(strstr(text, cases[i].sentence) != NULL, "case %zu: %s", i, text);
         evd_arena_done(&memory);
     }
-}
-END_TEST
-
-START_TEST(an_undone_import_dates_its_source_only_if_no_other_does) {
-    /* A letter for each day's import: counted or undone. Then the first and the last day, from 0. */
-    static const char *const cases[][2] = {{"u", "00"}, {"uu", "01"}, {"uc", "11"}, {"cu", "00"}, {"ucucu", "13"}};
-    struct evd_arena memory;
-    evd_arena_init(&memory, EVD_MIB);
-    for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
-        struct evd_methods methods = {0};
-        for (size_t day = 0; cases[i][0][day] != '\0'; day++)
-            evd_methods_add_import(&methods, EVD_TEXT("Embase"), evd_text_print(&memory, "%zu", day),
-                                   cases[i][0][day] == 'u', &memory);
-        ck_assert_uint_eq(methods.imports.count, 1);
-        ck_assert_int_eq(methods.imports.items[0].first_day.bytes[0], cases[i][1][0]);
-        ck_assert_int_eq(methods.imports.items[0].last_day.bytes[0], cases[i][1][1]);
-    }
-    evd_arena_done(&memory);
 }
 END_TEST
 
@@ -117,4 +103,4 @@ START_TEST(a_reviewers_correction_of_final_answers_is_no_consensus) {
 END_TEST
 
 EVD_TEST_MAIN("domain: methods", a_reviewers_correction_of_final_answers_is_no_consensus,
-              the_methods_say_how_each_study_was_decided, an_undone_import_dates_its_source_only_if_no_other_does)
+              the_methods_say_how_each_study_was_decided)

@@ -1,5 +1,5 @@
 /*
- * The sentences of the methods, which the manuscript and methods.txt share. They state only what the records show.
+ * The sentences of the manuscript's methods. They state only what the records show.
  * Each function continues the current paragraph, and may begin others. Pure.
  */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_METHODS_METHODS_H
@@ -26,7 +26,7 @@ void evd_methods_write_software(const char *version, bool has_analyses, struct e
 /** The appendix with each search's strategy, at level 1. */
 void evd_methods_write_strategies(const struct evd_methods *methods, struct evd_builder *builder);
 
-/** methods.txt: a paragraph for the sources, one for each step, the criteria, and one for what else is missing. */
-void evd_methods_write_text(const struct evd_methods *methods, struct evd_buffer *out);
+/** methods.txt: the manuscript's methods and search strategies as plain text, with headings and without citations. */
+void evd_methods_write_text(const struct evd_manuscript *manuscript, struct evd_buffer *out);
 
 #endif

@@ -57,16 +57,7 @@ static const char *text_of(struct evd_builder *builder) {
     return evd_text_copy(&arena, evd_buffer_text(&out)).bytes;
 }
 
-/* Whether the tests read methods.txt, which also says how the data got into the project, or the paper. */
-static bool reads_file;
-
 static const char *text_now(void) {
-    if (reads_file) {
-        struct evd_buffer out;
-        evd_buffer_init(&out, &arena, EVD_KIB);
-        evd_methods_write_text(&review.methods, &out);
-        return evd_text_copy(&arena, evd_buffer_text(&out)).bytes;
-    }
     struct evd_builder *builder = evd_builder_new(&arena);
     evd_methods_write_question(&review.methods, builder);
     evd_methods_write_sources(&review.methods, builder);
@@ -124,13 +115,7 @@ static void removes(const char *sentence) {
 }
 
 static void start(void) {
-    reads_file = false;
     begin();
-    restore();
-}
-
-static void turn_to_file(void) {
-    reads_file = true;
     restore();
 }
 
@@ -182,9 +167,6 @@ START_TEST(a_source_is_dated_only_if_each_of_its_searches_is) {
     adds("The searches also covered ICTRP.");
     review.embase.label = EVD_TEXT(EVD_FLOW_NO_LABEL);
     adds("from [name the source] (n = 10)");
-    turn_to_file();
-    evd_methods_add_import(&review.methods, EVD_TEXT("Embase"), EVD_TEXT("2 May 2026"), false, &arena);
-    adds("(n = 10; imported on 2 May 2026)");
     end();
 }
 END_TEST
@@ -265,12 +247,6 @@ START_TEST(independence_is_claimed_only_where_it_is_recorded) {
     adds("[It is not recorded whether a reviewer had seen a colleague's answers (n = 2).");
     review.form.moved_in = 9;
     adds("[For 9 studies, answers were recorded in another tool and loaded from a file. Name that tool");
-    turn_to_file();
-    review.form.moved_in = 9;
-    expect("filled in", false);
-    adds("The data in the form “Data” were extracted for each study by two reviewers (n = 10). In all, 2 reviewers "
-         "took part. For 9 studies, "
-         "answers were recorded in another tool and loaded from a file. [Name that tool");
     end();
 }
 END_TEST
@@ -367,40 +343,18 @@ START_TEST(the_paper_asks_how_imported_data_arose_and_names_no_file) {
 }
 END_TEST
 
-START_TEST(imported_data_are_called_imported) {
+START_TEST(imported_studies_were_not_screened_or_extracted_here) {
     start();
-    turn_to_file();
     import_review();
     expect("Records were identified", false);
     expect("Titles and abstracts", false);
     expect("Full texts", false);
-    expect("reviewer", false);
-    expect("Studies were imported on 1 January 1970 from a spreadsheet.", true);
-    expect("It held included studies (n = 8) and excluded studies (n = 2).", true);
-    expect("came with the file (n = 10). Those records were not screened again.", true);
-    adds("were imported for 10 studies. Imported data were used without a second extraction (n = 10).");
+    removes("reviewer");
     import_review();
     review.methods.removed = 1;
     adds("[Some studies were removed from the review (n = 1). Say why.]");
-    import_review();
-    review.origin.excluded = 0;
-    expect("The studies in the imported spreadsheet were taken as included (n = 10).", true);
-    expect("The imported data are held in the form “Data”, whose items include: Setting.", true);
-    removes("asked for");
-    import_review();
-    set_questions("[{'id':'d','label':'Design','kind':'choice','measures':'design'},"
-                  "{'id':'o','kind':'choice','measures':'listedOutcome','options':["
-                  "{'id':'q','label':'Quality of life','outcome':{'type':'meanSd','unit':'SF-36'}}]}]");
-    adds("held in the form “Data”. It lists these outcomes: Quality of life.");
-    import_review();
-    review.origin.kind.value = EVD_ORIGIN_REVMAN_5;
-    review.origin.title = EVD_TEXT("Honey");
-    review.origin.searched_on = EVD_TEXT("2018-02");
-    expect("It gives February 2018 as the date of its search.", true);
-    adds("from a RevMan file of the review “Honey”.");
     review.form.imported_and_extracted = 2;
-    expect("was filled in for each other study by two reviewers (n = 10).", true);
-    adds("Imported data were compared with a new extraction (n = 2).");
+    adds("Earlier data were compared with a new extraction (2 studies).");
     end();
 }
 END_TEST
@@ -484,22 +438,31 @@ START_TEST(the_declarations_say_only_what_the_authors_stated) {
 }
 END_TEST
 
-START_TEST(methods_txt_asks_for_nothing_that_the_project_holds) {
+START_TEST(methods_txt_has_the_methods_and_the_strategies) {
     struct evd_buffer out;
     start();
-    review.steps[0].criteria = EVD_TEXT("Trials\n- in children");
-    review.statements.author_contact = EVD_TEXT("We wrote to all authors");
     review.details[0] = (struct evd_search_details){.date = EVD_TEXT("2026-03-01"), .strategy = EVD_TEXT("honey")};
+    struct evd_builder *builder = evd_builder_new(&arena);
+    evd_prose_section(builder, 1, "methods", "Methods");
+    evd_methods_write_sources(&review.methods, builder);
+    evd_builder_table(builder, "table");
+    evd_builder_print(builder, "Analyses");
+    evd_builder_headings(builder, (const char *const[]){"Name", "Model", NULL});
+    evd_builder_row(builder);
+    evd_builder_text_cell(builder, EVD_TEXT("Pain"));
+    evd_builder_text_cell(builder, EVD_TEXT("Random"));
+    evd_prose_section(builder, 1, "results", "Results");
+    evd_prose_section(builder, 2, "flow", "Study selection");
+    evd_builder_print(builder, "Ten studies were included. ");
+    evd_methods_write_strategies(&review.methods, builder);
     evd_buffer_init(&out, &arena, EVD_KIB);
-    evd_methods_write_text(&review.methods, &out);
+    evd_methods_write_text(evd_builder_document(builder), &out);
     ck_assert_str_eq(evd_text_copy(&arena, evd_buffer_text(&out)).bytes,
-                     "Records were identified from Embase (n = 10; last searched on 1 March 2026).\n\n"
-                     "Titles and abstracts were screened by two reviewers (n = 10). In all, 2 reviewers took part.\n\n"
-                     "Full texts were assessed by two reviewers (n = 10). In all, 2 reviewers took part.\n\n"
-                     "The form “Data” was filled in for each study by two reviewers (n = 10). In all, 2 reviewers "
-                     "took part. The form “Data” asked for these items: Setting.\n\n"
-                     "The eligibility criteria were as follows.\n\nTrials\n- in children\n\n"
-                     "We wrote to all authors. [Add the methods of synthesis.] The review was managed in evidenced.\n");
+                     "Methods\n\nInformation sources and searches\n\n"
+                     "Records were identified from Embase (n = 10; last searched on 1 March 2026). "
+                     "The strategies are given in full in Search strategies.\n\n"
+                     "Table 1. Analyses\nName\tModel\nPain\tRandom\n\n"
+                     "Search strategies\n\nEmbase, searched on 1 March 2026:\n\nhoney\n");
     end();
 }
 END_TEST
@@ -508,6 +471,7 @@ EVD_TEST_MAIN("domain: the sentences of the methods", the_question_and_the_crite
               a_source_is_dated_only_if_each_of_its_searches_is, the_flow_adds_sentences_only_for_its_counts,
               one_reviewer_is_never_called_two, independence_is_claimed_only_where_it_is_recorded,
               each_way_of_settling_has_its_words, stopping_early_is_stated_with_its_test,
-              the_paper_asks_how_imported_data_arose_and_names_no_file, imported_data_are_called_imported,
-              the_items_and_the_tool_are_those_of_the_form, each_column_of_the_flow_diagram_has_its_own_sentences,
-              the_declarations_say_only_what_the_authors_stated, methods_txt_asks_for_nothing_that_the_project_holds)
+              the_paper_asks_how_imported_data_arose_and_names_no_file,
+              imported_studies_were_not_screened_or_extracted_here, the_items_and_the_tool_are_those_of_the_form,
+              each_column_of_the_flow_diagram_has_its_own_sentences, the_declarations_say_only_what_the_authors_stated,
+              methods_txt_has_the_methods_and_the_strategies)
