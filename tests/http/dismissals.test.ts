@@ -1,11 +1,10 @@
-// A dismissal stores its finding's key, so no rename reopens it. A project from before the activation keeps its old ids too.
+// A dismissal stores its finding's key, so no rename reopens it.
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { pooled } from './support/analyses.js';
-import { asOperator, type Schemas } from './support/caller.js';
+import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { counts, Meanings } from './support/meaning.js';
-import { body } from './support/screening.js';
 
 const reason = 'Intended';
 
@@ -23,7 +22,7 @@ async function withFinding(context: TestContext, options: Record<string, string>
     const { version, definition } = (await pooled(made.review, id)).analysis;
     await made.post(`analyses/${id}`, { baseVersion: version, definition: { ...definition, name } });
   }
-  return { daemon, made, finding, rename };
+  return { made, finding, rename };
 }
 
 test('a dismissal outlasts the rename of its analysis', async (context) => {
@@ -38,25 +37,11 @@ test('a dismissal outlasts the rename of its analysis', async (context) => {
   assert.equal((await finding()).accepted, undefined);
 });
 
-test('before the activation a dismissal is stored under the old id, and the key leads there', async (context) => {
-  const { daemon, made, finding, rename } = await withFinding(context, { activation: 'hold' });
+test('an open finding has its key as its id before the activation too', async (context) => {
+  const { made, finding, rename } = await withFinding(context, { activation: 'hold' });
   const { id, key } = await finding();
-  assert.notEqual(id, key);
-  await made.post('checks/accept', { findingId: id, key, reason });
+  assert.equal(id, key);
+  await made.post('checks/accept', { findingId: id, reason });
   await rename('Mortality');
-  assert.deepEqual([(await finding()).id, (await finding()).accepted?.reason], [id, reason]);
-
-  // This is all that the last release deletes.
-  await made.post('checks/reopen', { findingId: id });
-  const reopened = await finding();
-  assert.deepEqual([reopened.key, reopened.accepted], [key, undefined]);
-
-  await body(asOperator(daemon, 'POST', '/v1/operator/upgrade/activation'));
-  assert.equal((await finding()).id, reopened.id, 'the activation changes no id');
-  await made.post('checks/accept', { findingId: reopened.id, reason: 'By its old id' });
-  assert.deepEqual([(await finding()).id, (await finding()).accepted?.reason], [reopened.id, 'By its old id']);
-  await made.post('checks/reopen', { findingId: reopened.id });
-  await made.post('checks/accept', { findingId: key, reason: 'By its key' });
-  await rename('Deaths');
-  assert.deepEqual([(await finding()).id, (await finding()).accepted?.reason], [key, 'By its key']);
+  assert.deepEqual([(await finding()).id, (await finding()).accepted?.reason], [key, reason]);
 });

@@ -56,21 +56,14 @@ static struct evd_outcome accept_refuse(struct evd_call *call) {
 static void accept_derive(struct evd_call *call) {
     const struct evd_accept_finding_request *request = call->request;
     const struct decision *state = call->state;
-    struct evd_finding_acceptance acceptance = {.base.id = record_id(call, request->finding),
-                                                .reason = request->reason,
-                                                .actor = call->caller,
-                                                .at = call->now_ms};
+    const evd_uuid id = evd_uuid_is_nil(request->key) ? request->finding : request->key;
+    struct evd_finding_acceptance acceptance = {
+        .base.id = record_id(call, id), .reason = request->reason, .actor = call->caller, .at = call->now_ms};
     const struct evd_finding_acceptance *at_key = state->dismissal->at_key; /* it leads to a reopened acceptance */
-    struct evd_finding_acceptance keyed = acceptance;
-    if (!evd_uuid_is_nil(request->key) && !evd_uuid_equal(request->key, request->finding)) {
-        EVD_INSERT_RECORD(call, finding_acceptance, &acceptance);
-        keyed.base.id = record_id(call, request->key);
-        keyed.old_id = request->finding;
-    }
-    if (at_key != NULL) keyed.base = at_key->base;
-    EVD_PUT_RECORD(call, finding_acceptance, &keyed);
+    if (at_key != NULL) acceptance.base = at_key->base;
+    EVD_PUT_RECORD(call, finding_acceptance, &acceptance);
     move_cut(call, state);
-    evd_receipt_of_record(call, evd_uuid_is_nil(keyed.old_id) ? &keyed.base : &acceptance.base);
+    evd_receipt_of_record(call, &acceptance.base);
 }
 
 static void reopen_read(struct evd_call *call) {

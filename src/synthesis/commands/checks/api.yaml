@@ -33,8 +33,8 @@ types:
   accept_finding_request:
     description: The finding to accept.
     members:
-      findingId: The finding's id, from this or an earlier release.
-      key: Its key. Send it where it differs from the id, or a rename ends the acceptance.
+      findingId: The finding's id.
+      key: Not needed. If it is given, it is accepted in place of the id.
       reason: Why it is intended.
   reopen_finding_request:
     description: The finding to reopen.
@@ -48,7 +48,7 @@ types:
   review_finding:
     description: One thing to settle or accept.
     members:
-      id: What accepts or reopens it. That is its key, unless the project was created before the activation of release 0.9.0. Such a project keeps the ids of 0.8.0.
+      id: What accepts or reopens it. That is its key, unless an earlier release accepted it under another id.
       key: A digest of its kind, its cause, the ids of its subjects and its numbers. No name or sentence is part of it.
       kind: One of the kinds in docs/api/findings.md#checks. Later releases may add kinds.
       cause: A code that tells the findings of one kind apart. For `analysis` it may be a reason for not pooling. Later releases may add causes.

@@ -207,7 +207,7 @@ static struct evd_uuid_map read_named(struct evd_call *call, struct evd_report_c
 static struct evd_review_finding show_finding(const struct evd_uuid_map *shown, const struct evd_checklist_entry *kind,
                                               const struct evd_checklist_finding *finding, struct evd_arena *arena) {
     struct evd_review_finding view = {
-        .id = finding->ids.old_id,
+        .id = finding->ids.key,
         .key = finding->ids.key,
         .cause = finding->cause == NULL ? ((struct evd_text){0}) : evd_text_from(finding->cause),
         .kind = evd_text_from(kind->name),
@@ -238,24 +238,16 @@ static struct evd_acceptance_view *show_acceptance(const struct evd_finding_acce
     return evd_arena_copy(arena, &view, sizeof view);
 }
 
-/*
- * Each finding comes with its old id, and gets the id by which a request dismisses or reopens it. In a project from an
- * earlier release an open finding keeps the old id, because a program may have stored it.
- */
+/* A dismissed finding gets the id that its dismissal is stored under, by which a request reopens it. */
 static void read_acceptances(struct evd_call *call, const struct evd_finding_ids *ids, struct evd_review_checks *view) {
     if (view->findings.count == 0) return;
-    const struct evd_project *project;
-    EVD_WANT(call, PROJECT, call->ids.project, &project);
-    const struct evd_dismissal *dismissals = evd_dismissals_read(call, ids, view->findings.count); /* fetches both */
+    const struct evd_dismissal *dismissals = evd_dismissals_read(call, ids, view->findings.count);
     for (size_t i = 0; i < view->findings.count; i++) {
         struct evd_review_finding *finding = &view->findings.items[i];
         /* Only a confirmation settles an outdated rating. */
         if (!evd_text_equal(finding->kind, evd_text_from(evd_checklist_kinds[EVD_CHECKLIST_OUTDATED_RATING].name)))
             finding->accepted = show_acceptance(dismissals[i].acceptance, evd_call_arena(call));
-        if (finding->accepted != NULL)
-            finding->id = dismissals[i].id;
-        else if (project != NULL && project->has_keys_as_ids)
-            finding->id = finding->key;
+        if (finding->accepted != NULL) finding->id = dismissals[i].id;
         view->open_count += finding->accepted == NULL;
     }
 }

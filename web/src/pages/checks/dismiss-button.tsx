@@ -16,8 +16,7 @@ export function DismissButton({ finding, of }: { finding: FoldedFinding; of: str
   const { api, hasRole, archived } = useProject();
   const [isAsking, setAsking] = useState(false);
   if (!hasRole('admin') || archived || finding.accepted || finding.analysisCount || !isAcceptable(finding)) return null;
-  const dismiss = (reason: string) =>
-    api.post('/checks/accept', {}, { findingId: finding.id, key: finding.key, reason });
+  const dismiss = (reason: string) => api.post('/checks/accept', {}, { findingId: finding.id, reason });
   const confirmation = finding.studyCount === 1 && CONFIRMATIONS[finding.kind];
   return (
     <>

@@ -1,10 +1,8 @@
 /*
  * Finds the dismissals of findings.
  *
- * A dismissal is stored under the finding's key. A daemon of release 0.8.0 knows only the old id, and may reopen the
- * finding by it. So in a project that such a daemon may have served, the dismissal is stored under the old id, and the
- * record under the key only leads there. A dismissal of an earlier release has no such record, and holds while the old
- * id stays the same.
+ * A dismissal is stored under the finding's key. Earlier releases stored it under the old id. Some added a record under
+ * the key that leads there; without one, the dismissal holds while the old id stays the same.
  */
 #ifndef EVIDENCED_MIGRATIONS_READERS_WORKFLOW_DISMISSALS_H
 #define EVIDENCED_MIGRATIONS_READERS_WORKFLOW_DISMISSALS_H
