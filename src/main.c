@@ -106,7 +106,6 @@ static int act(const struct evd_config *config, const struct evd_config_input *i
     case EVD_ACTION_MOVE_STORE: return tell(error, evd_daemon_move_store(config, input, stdout, error));
     case EVD_ACTION_BUILD_INDEXES: return build_indexes(config, input);
     case EVD_ACTION_LIST_CRASH_POINTS: return list_crash_points();
-    case EVD_ACTION_LIST_CANARIES: return tell("This build has no canaries.", MISUSED);
     }
     abort();
 }

@@ -38,8 +38,7 @@ static const struct {
                {"--record-restore", EVD_ACTION_RECORD_RESTORE, false},
                {"--move-store", EVD_ACTION_MOVE_STORE, false},
                {"--build-indexes", EVD_ACTION_BUILD_INDEXES, false},
-               {"--list-crash-points", EVD_ACTION_LIST_CRASH_POINTS, false},
-               {"--list-canaries", EVD_ACTION_LIST_CANARIES, false}};
+               {"--list-crash-points", EVD_ACTION_LIST_CRASH_POINTS, false}};
 
 enum { ACTION_COUNT = EVD_COUNT_OF(actions) };
 

@@ -167,7 +167,6 @@ static const struct {
     {NULL, "--build-indexes", "",
      "Build missing MongoDB indexes, with progress, and exit. Other daemons can keep serving."},
     {NULL, "--list-crash-points", "", "List the crash points of a test build, exit."},
-    {NULL, "--list-canaries", "", "Obsolete: exits with status 2."},
     {NULL, "--version", "", "Print the version, exit."},
     {NULL, "-h, --help", "", "Print this, exit."},
 };

@@ -67,7 +67,7 @@ test('filters follow the position of a study, and show only what the role may se
   for (const query of [
     `stage=${review.stage}&vote=none`,
     `stage=${review.stage}&state=ready&sort=year`,
-    'q=a&sort=year',
+    'q=a',
     'sort=year&cursor=00',
   ])
     await review.admin.refused('Malformed', 'GET', `${review.path}/studies?${query}`);
@@ -100,7 +100,7 @@ test('pages are complete and in order when the index holds some studies and othe
     numbers.map((n) => 1900 + (n % 100)).sort(),
   );
   await until('the search index', async () => !(await body(admin.get(`${path}/search?q=zinc`))).indexing);
-  assert.deepEqual(await titles('q=toddlers'), ['Zinc']);
+  assert.deepEqual(await titles('query=toddlers'), ['Zinc']);
 
   const file = { text: 'title,doi\nA new trial,10.1/new\n', headers: { 'Content-Type': 'text/csv' } };
   for (const result of ['added', 'matched'])

@@ -36,7 +36,6 @@ static const struct {
     {"evidenced", "--version", 0, "evidenced " EVD_VERSION "\n"},
     {"evidenced", "--check-config", 0, "# from default"},
     {"evidenced", "--list-crash-points", 0, "commit-before"},
-    {"evidenced", "--list-canaries", 2, "no canaries"},
     {"evidenced", "--no-such-thing", 2, "evidenced: "},
     {"evidenced", "--workers 0", 2, "workers"},
     {"evidenced", "--listen 0.0.0.0:0 --check-config", 2, "token-jwks"},

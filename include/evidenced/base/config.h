@@ -42,7 +42,6 @@ enum evd_config_action {
     EVD_ACTION_MOVE_STORE,        /* --move-store */
     EVD_ACTION_BUILD_INDEXES,     /* --build-indexes */
     EVD_ACTION_LIST_CRASH_POINTS, /* --list-crash-points */
-    EVD_ACTION_LIST_CANARIES,     /* --list-canaries */
 };
 
 #define EVD_CONFIG_FILE_BYTES ((size_t)64 * 1024)

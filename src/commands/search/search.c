@@ -11,7 +11,7 @@
 enum { QUERY_BYTES = 1000 };
 enum { BY_IDENTIFIER, BY_WORDS }; /* the cursor's value */
 
-const struct evd_parameter evd_parameter_search = {.name = "q", .kind = EVD_PARAMETER_TEXT, .max = QUERY_BYTES};
+static const struct evd_parameter words_parameter = {.name = "q", .kind = EVD_PARAMETER_TEXT, .max = QUERY_BYTES};
 static const struct evd_page_order order = {.count = 1, .kinds = {EVD_VALUE_I64}};
 
 struct search {
@@ -54,7 +54,7 @@ struct evd_uuids evd_search_identifiers_read(struct evd_call *call, struct evd_t
     return holders;
 }
 
-struct evd_outcome evd_search_check(struct evd_call *call) {
+static struct evd_outcome search_parse(struct evd_call *call) {
     return evd_page_check(call, &order);
 }
 
@@ -68,22 +68,21 @@ static void end_page(struct evd_call *call, struct evd_found_studies *found) {
     found->next = evd_page_next(call, &end, &part);
 }
 
-struct evd_found_studies evd_search_read(struct evd_call *call, struct evd_study_finder *finder,
-                                         struct evd_index_query query) {
+static struct evd_found_studies find_page(struct evd_call *call, struct evd_study_finder *finder) {
     struct evd_arena *arena = evd_call_arena(call);
-    struct evd_argument text = evd_call_argument(call, &evd_parameter_search);
+    struct evd_argument text = evd_call_argument(call, &words_parameter);
     struct evd_found_studies found = {0};
     struct evd_page_position start = {0};
     if (text.count == 0) return found;
     bool is_in_words = evd_page_position(call, &order, &start) && start.values[0].i64 == BY_WORDS;
     struct evd_uuids holders = evd_search_identifiers_read(call, text.texts[0]);
-    query.limit = call->page.limit + 1 + holders.count;
+    struct evd_index_query query = {.limit = call->page.limit + 1 + holders.count};
     found.ids.items = EVD_NEW_ARRAY(arena, evd_uuid, holders.count + query.limit);
     for (size_t i = 0; i < holders.count && !is_in_words; i++)
         if (evd_uuid_compare(holders.items[i], start.id) > 0) found.ids.items[found.ids.count++] = holders.items[i];
     found.by_identifier = found.ids.count;
     const struct evd_search_query *words = evd_search_query_of_words(text.texts[0], arena);
-    if (words != NULL && !query.is_removed) {
+    if (words != NULL) {
         query.match = evd_search_query_fts5(words, arena);
         query.sort = EVD_SORT_ID;
         if (is_in_words) query.after.id = start.id;
@@ -97,7 +96,7 @@ struct evd_found_studies evd_search_read(struct evd_call *call, struct evd_study
 
 static void search_read(struct evd_call *call) {
     struct search *search = EVD_CALL_STATE(call, search);
-    search->found = evd_search_read(call, &search->finder, (struct evd_index_query){0});
+    search->found = find_page(call, &search->finder);
     for (size_t i = 0; i < search->found.ids.count; i++)
         EVD_WANT(call, STUDY, search->found.ids.items[i], &search->studies[i]);
 }
@@ -132,8 +131,8 @@ const struct evd_command evd_command_search_studies = {
     EVD_VIEW("SearchStudies", "/v1/projects/{project}/search", EVD_CAN_READ),
     .operator_may = true,
     .answer = &evd_type_search_page,
-    .query = EVD_QUERY(&evd_parameter_search, EVD_PAGE_PARAMETERS),
-    .parse = evd_search_check,
+    .query = EVD_QUERY(&words_parameter, EVD_PAGE_PARAMETERS),
+    .parse = search_parse,
     .read = search_read,
     .derive = search_derive,
 };

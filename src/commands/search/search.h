@@ -1,4 +1,4 @@
-/* The search, for lists that take `q`. */
+/* What the search shares with the list of studies. */
 #ifndef EVIDENCED_SRC_COMMANDS_SEARCH_SEARCH_H
 #define EVIDENCED_SRC_COMMANDS_SEARCH_SEARCH_H
 
@@ -6,22 +6,13 @@
 #include "evidenced/runtime/parameter.h"
 #include "evidenced/workflow/study_feed.h"
 
-extern const struct evd_parameter evd_parameter_search;
-
 struct evd_found_studies {
     struct evd_uuids ids; /* at most the page's limit; a study may be removed or missing */
     struct evd_text next; /* bytes NULL: this is the last page */
     size_t by_identifier; /* how many of the first ids */
 };
 
-/** Is the request's cursor one that a search gave? */
-struct evd_outcome evd_search_check(struct evd_call *call);
-
 /** The studies with this id, custom id, DOI, PMID or OpenAlex id, sorted. One may be removed or missing. Fetches. */
 struct evd_uuids evd_search_identifiers_read(struct evd_call *call, struct evd_text text);
-
-/** The page of matches that the request asks for. Those by words also meet the query's conditions. Fetches. */
-struct evd_found_studies evd_search_read(struct evd_call *call, struct evd_study_finder *finder,
-                                         struct evd_index_query query);
 
 #endif

@@ -28,8 +28,7 @@ operations:
       import: Only studies with a record from this import.
       source: Only studies with a counted record (docs/api/columns.md#study-sourcescsv) from a source of this name, in any of its imports and any version of the review. Case is ignored.
       removed: List the removed studies instead of the others. Merged ones are in neither list.
-      q: Only studies that SearchStudies finds, in its order. Not with `sort` or `descending`.
-      query: Only studies that match this query (docs/guide/searches.md#finding-studies), or whose identifier it is. Empty, it matches all. At most 4,000 bytes. Not with `q`.
+      query: Only studies that match this query (docs/guide/searches.md#finding-studies), or whose identifier it is. Empty, it matches all. At most 4,000 bytes.
       sort: The order; `title` by default. Titles and authors are compared by their first 64 bytes, without case, accents and punctuation.
       descending: Reverse the order.
       details: Add `stages` and `tags` to each study, and with `query` its `hits`.

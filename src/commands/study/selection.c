@@ -39,21 +39,12 @@ bool evd_selection_is_wanted(const struct evd_call *call) {
     return !evd_uuid_is_nil(call->page.stage) && call->page.state.bytes == NULL;
 }
 
-static bool is_search(const struct evd_call *call) {
-    return evd_call_argument(call, &evd_parameter_search).count > 0;
-}
-
 struct evd_outcome evd_selection_check(struct evd_call *call) {
     if (call->page.state.bytes != NULL)
         return evd_bad_parameter(call, "state", "cannot be used with other filters or a sort");
-    if (is_search(call) && (evd_call_argument(call, &evd_parameter_sort).count > 0 ||
-                            evd_call_argument(call, &evd_parameter_descending).number == 1))
-        return evd_bad_parameter(call, "q", "cannot be used with `sort` or `descending`");
-    if (is_search(call) && evd_call_argument(call, &evd_parameter_query).count > 0)
-        return evd_bad_parameter(call, "q", "cannot be used with `query`");
     struct evd_outcome outcome = evd_study_filter_check(call);
     if (outcome.code != EVD_OK) return outcome;
-    return is_search(call) ? evd_search_check(call) : evd_page_check(call, &order);
+    return evd_page_check(call, &order);
 }
 
 /* The studies with this identifier. A merged one is replaced by its primary. */
@@ -286,11 +277,9 @@ static struct evd_found_studies find_sorted(struct selecting *state) {
                                       .next = evd_page_next(call, &end, &key)};
 }
 
-/* A search's cursor names a study before it is checked, so its index query must use nothing that blinding hides. */
 static void use_filter(struct selecting *state) {
     const struct evd_study_filter *filter = &state->filter;
     state->query.is_removed = filter->is_removed;
-    if (is_search(state->call) && (filter->by_tag || filter->by_gold)) return;
     state->finder = (struct evd_study_finder){.workflow = filter->rules == NULL ? NULL : filter->workflow,
                                               .by_tag = filter->by_tag,
                                               .by_import = filter->imports != NULL};
@@ -309,8 +298,7 @@ struct evd_selection evd_selection_read(struct evd_call *call, const struct evd_
     if (result->refusal.code != EVD_OK) return *result;
     use_filter(&state);
     result->has_total = text.count > 0 && call->page.cursor.bytes == NULL;
-    struct evd_found_studies found =
-        is_search(call) ? evd_search_read(call, &state.finder, state.query) : find_sorted(&state);
+    struct evd_found_studies found = find_sorted(&state);
     if (result->has_total && result->query != NULL && !state.finder.indexing) add_caveats(&state);
     result->next = found.next;
     result->indexing = state.finder.indexing;

@@ -9,7 +9,7 @@
 extern const struct evd_parameter evd_parameter_sort, evd_parameter_descending, evd_parameter_query;
 
 #define EVD_SELECTION_PARAMETERS                                                                                       \
-    EVD_FILTER_PARAMETERS, &evd_parameter_search, &evd_parameter_sort, &evd_parameter_descending, &evd_parameter_query
+    EVD_FILTER_PARAMETERS, &evd_parameter_sort, &evd_parameter_descending, &evd_parameter_query
 
 struct evd_selection {
     struct evd_outcome refusal; /* unless it is OK, the rest is empty */

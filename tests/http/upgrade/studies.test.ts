@@ -24,7 +24,7 @@ testUpgrade(
       await until('their deletion', async () => (await stored('searchEntry')) + (await stored('studyListing')) === 0);
     await until('the index of abstracts', async () => !(await read(review, 'search?q=zinc')).indexing);
     await body(review.admin.post(`${review.path}/studies/${study}/tags`, { name: 'old' }));
-    for (const query of [`stage=${fullText.stage}&outcome=Included`, 'tag=old', 'q=toddlers'])
+    for (const query of [`stage=${fullText.stage}&outcome=Included`, 'tag=old', 'query=toddlers'])
       assert.deepEqual(
         (await read(review, `studies?${query}`)).items.map((item: { id: string }) => item.id),
         [study],

@@ -194,7 +194,7 @@ static const struct {
      NULL,
      {"--check-config: expected one of --check-config, --restore, --check-backup, --record-restore, --move-store, "
       "--build-indexes, "
-      "--list-crash-points, --list-canaries, once"}},
+      "--list-crash-points, once"}},
     {{NULL},
      {"EVIDENCED_WORKERS=no", "EVIDENCED_LISTEM=x"},
      NULL,
@@ -351,7 +351,6 @@ START_TEST(actions_are_recognised_among_options) {
         {{"--version", "--help"}, EVD_ACTION_VERSION},
         {{"--check-config", "--workers", "3"}, EVD_ACTION_CHECK},
         {{"--workers", "3", "--list-crash-points"}, EVD_ACTION_LIST_CRASH_POINTS},
-        {{"--list-canaries"}, EVD_ACTION_LIST_CANARIES},
         {{"--restore", "/backup", "--data", "/new"}, EVD_ACTION_RESTORE},
         {{"--restore=/backup"}, EVD_ACTION_RESTORE},
         {{"--restore=/backup", "--listen=0.0.0.0:80"}, EVD_ACTION_RESTORE}, /* it opens no door */

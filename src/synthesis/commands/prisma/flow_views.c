@@ -128,12 +128,10 @@ struct listing {
 };
 
 static const struct evd_page_order in_list = {.count = 2, .kinds = {EVD_VALUE_UUID, EVD_VALUE_I64}};
-static const struct evd_page_order by_id; /* cursors of release 0.2.0 */
 
 static struct evd_outcome studies_parse(struct evd_call *call) {
     struct evd_outcome outcome = flow_parse(call);
-    if (outcome.code != EVD_OK || evd_page_check(call, &in_list).code == EVD_OK) return outcome;
-    return evd_page_check(call, &by_id);
+    return outcome.code != EVD_OK ? outcome : evd_page_check(call, &in_list);
 }
 
 /* The count and the part that the request names. Without a part, the label's hash is zero. */
@@ -195,7 +193,7 @@ static bool read_cached(struct evd_call *call, struct listing *state) {
 
 static void read_counted(struct evd_call *call, struct listing *state) {
     struct evd_page_position after = {0};
-    if (!evd_page_position(call, &in_list, &after)) (void)evd_page_position(call, &by_id, &after);
+    (void)evd_page_position(call, &in_list, &after);
     state->flow = evd_uuid_derive("flow", &state->reads.flow->studies_digest, 1);
     state->counted = select_studies(call, state->reads.entries);
     const struct listed_study *list = (const struct listed_study *)state->counted.bytes;
