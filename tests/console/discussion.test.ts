@@ -74,7 +74,7 @@ story('a message from screening shows after the partner’s vote, beside contact
   const { answers } = await reconcile(admin, taskPath(review, study), choose({}));
   const query = { revision: answers[0]!.revision, message: 'The supplement says otherwise.' };
   await body(ben.post(`${taskPath(review, study)}/queries`, query));
-  await page.goto(`${daemon.api}/app/#${project}/queries`);
+  await page.goto(`${daemon.api}/app/#${project}/inbox`);
   await audit(page, 'discussion-inbox');
   await click(page, 'Open the discussion');
   await sees(page, text);

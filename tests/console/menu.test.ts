@@ -76,8 +76,6 @@ story('people see the entries that their role and their kind of review need', as
   const page = await open(empty.admin, `/projects/${empty.project}`);
   await sees(page, 'Settings');
   assert.deepEqual(await entriesOf(page), ['Overview', 'Protocol', 'Studies', 'Results', 'Paper', 'Inbox', 'Settings']);
-  await page.goto(`${daemon.api}/app/#/projects/${empty.project}/conflicts`);
-  await page.waitForURL(/comparisons$/);
 });
 
 story('every page opens from the menu, and the menu stays in view on a long page', async () => {

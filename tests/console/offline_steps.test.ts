@@ -237,37 +237,20 @@ story('an open tab follows a link to a new stage', async () => {
   await sees(page, 'This page does not exist');
 });
 
-story(
-  'after an upgrade a tab keeps its input, reloads with the next page, and sends the old console’s votes',
-  async () => {
-    const review = await Review.ready(daemon, 1),
-      ada = await review.member('reviewer'),
-      { project } = review,
-      study = review.studies[0]!;
-    const screening = await Screening.add(review, { agreement: { mode: 'single' } });
-    const page = await open(ada, `/projects/${project}/studies/${study}`);
-    await click(page, 'Tag');
-    await page.getByLabel('New tag').fill('pilot');
-    const vote = {
-      id: newKey(),
-      project,
-      stage: screening.stage,
-      study,
-      kind: 'decision',
-      body: { decision: 'include', profileVersion: 1 },
-    };
-    await page.evaluate(
-      ([name, text]) => localStorage.setItem(name!, text!),
-      [`evidenced:${ada.id} vote:${vote.id}`, JSON.stringify(vote)],
-    );
-    await page.route('**/console.js', (route) => route.fulfill({ headers: { ETag: `"${newKey()}"` } }), { times: 1 });
-    await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
-    await sees(page, 'evidenced has been updated');
-    assert.equal(await page.getByLabel('New tag').inputValue(), 'pilot');
-    await Promise.all([page.waitForEvent('load'), visit(page, 'Overview')]);
-    await until('the vote is sent', async () => (await screening.read(ada, study)).own?.decision === 'include');
-  },
-);
+story('after an upgrade a tab keeps its input, and reloads with the next page', async () => {
+  const review = await Review.ready(daemon, 1),
+    ada = await review.member('reviewer'),
+    { project } = review,
+    study = review.studies[0]!;
+  const page = await open(ada, `/projects/${project}/studies/${study}`);
+  await click(page, 'Tag');
+  await page.getByLabel('New tag').fill('pilot');
+  await page.route('**/console.js', (route) => route.fulfill({ headers: { ETag: `"${newKey()}"` } }), { times: 1 });
+  await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  await sees(page, 'evidenced has been updated');
+  assert.equal(await page.getByLabel('New tag').inputValue(), 'pilot');
+  await Promise.all([page.waitForEvent('load'), visit(page, 'Overview')]);
+});
 
 story('a download from an unsealed cut says so', async () => {
   const review = await Review.ready(daemon, 1),

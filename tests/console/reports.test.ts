@@ -31,14 +31,8 @@ story('a lead links reports before extraction, reminds a colleague, and is offer
   await sees(page, 'Nothing to suggest');
 
   const go = (path: string) => page.goto(`${daemon.api}/app/#/projects/${review.project}/${path}`);
-  for (const [old, now] of [
-    ['retrieval', /full-texts$/],
-    ['links', /duplicates\?show=reports$/],
-    ['included', /studies\?stage=.*&outcome=Included$/],
-  ] as const) {
-    await go(old);
-    await page.waitForURL(now);
-  }
+  await go('included');
+  await page.waitForURL(/studies\?stage=.*&outcome=Included$/);
 
   await body(review.admin.post(`${review.path}/versions`, { name: 'Submitted' }));
   await go('import');

@@ -139,12 +139,12 @@ story('an update shows what moved the result, and a correction leads to its quot
   await card(page, `Update of “${NAME}”`).waitFor({ state: 'detached' });
 });
 
-story('a frozen report is a version that says it is recomputed, and its bookmark leads there', async () => {
+story('a frozen report is a version that says it is recomputed', async () => {
   const published = await Published.of(daemon, [36]);
   const { id } = await published.post('prisma/reports', { name: 'Frozen' });
   const page = await open(published.review.admin, `/projects/${published.review.project}/versions`);
   await sees(page, 'its results are recomputed');
-  await page.goto(page.url().replace(/versions.*/, `prisma?report=${id}`));
+  await page.goto(page.url().replace(/versions.*/, `versions/${id}`));
   await sees(page, 'Only the PRISMA numbers of this version were stored');
   await page.getByAltText('PRISMA flow diagram').waitFor();
   await audit(page, 'version-recomputed');

@@ -5,22 +5,25 @@ import { isWorkAtRisk, tabStore } from './storage';
 
 export class EditCopy<T> {
   readonly #own: BrowserCopy<T>;
-  readonly #earlier: BrowserCopy<T>;
-  readonly #earlierText: string | null;
+  readonly #earlier?: BrowserCopy<T>;
+  readonly #earlierText?: string | null;
 
-  /** Continues this tab's last copy, or else another tab's. 0.4.0 stored its only copy as `name`. */
+  /** Continues this tab's last copy, or else another tab's. */
   constructor(
     readonly store: TextStore,
     readonly name: string,
   ) {
     const copies = store.names().filter((stored) => stored.startsWith(`${name}#`));
-    this.#earlier = new BrowserCopy(store, copies.find((stored) => stored === tabStore.get(name)) ?? copies[0] ?? name);
-    this.#earlierText = store.get(this.#earlier.name);
+    const earlier = copies.find((stored) => stored === tabStore.get(name)) ?? copies[0];
+    if (earlier) {
+      this.#earlier = new BrowserCopy(store, earlier);
+      this.#earlierText = store.get(earlier);
+    }
     this.#own = new BrowserCopy(store, `${name}#${crypto.randomUUID()}`);
   }
 
   read(): T | null {
-    return this.#own.read() ?? this.#earlier.read();
+    return this.#own.read() ?? this.#earlier?.read() ?? null;
   }
 
   write(value: T): void {
@@ -37,6 +40,6 @@ export class EditCopy<T> {
 
   /** Unless its editor has written more since. */
   #removeEarlier(): void {
-    if (this.store.get(this.#earlier.name) === this.#earlierText) this.#earlier.remove();
+    if (this.#earlier && this.store.get(this.#earlier.name) === this.#earlierText) this.#earlier.remove();
   }
 }

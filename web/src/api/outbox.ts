@@ -77,21 +77,9 @@ export class Outbox {
     after?: Promise<unknown>,
     id: string = crypto.randomUUID(),
   ): { id: string; sent: Promise<Sent<T>> } {
-    const entry = this.keep(id, command);
-    return { id: entry.id, sent: this.#start<T>(entry, after) };
-  }
-
-  /** Stores a command without sending it. */
-  keep(id: string, command: Command, refusal?: Problem): Stored {
-    const entry: Stored = {
-      ...command,
-      id,
-      addedAt: this.#now(),
-      state: refusal ? 'refused' : 'waiting',
-      problem: refusal,
-    };
+    const entry: Stored = { ...command, id, addedAt: this.#now(), state: 'waiting' };
     this.#write(entry);
-    return entry;
+    return { id, sent: this.#start<T>(entry, after) };
   }
 
   /** Sends an unconfirmed or refused entry under its original key. */

@@ -21,7 +21,6 @@ import { queryClient } from '../api/query';
 import { growTextAreas } from '../ui/textarea-size';
 import { ignoreRepeats } from '../ui/repeats';
 import { openOutbox, pollOutbox, askBeforeClosing } from '../api/commands';
-import { migrateVotes } from '../api/votes';
 import { fetchFromNewest, hasMetOlderRelease } from '../api/upgrade';
 import { Banner } from './banner';
 import { managing } from './bundles/lazy';
@@ -54,7 +53,6 @@ async function connect(settings: Promise<Response>) {
   });
   followSignOuts(me.id);
   openOutbox(client);
-  migrateVotes(me.id);
   pollOutbox();
   return { me, client };
 }

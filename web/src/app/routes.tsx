@@ -9,7 +9,6 @@ import { ScreenListPage } from '../pages/screening/list-page';
 import { FirstVotesPage, MyVotesPage } from '../pages/screening/my-votes';
 import { managing, reporting, reviewing } from './bundles/lazy';
 import type { MenuEntry, Need, Roles } from './menu-model';
-import { movedTo } from './moved-to';
 import { StageLinks } from './stage-links';
 
 const AnalysesPage = reporting('AnalysesPage');
@@ -79,14 +78,12 @@ export const MENU: MenuEntry[] = [
         path: 'duplicates',
         page: managing('DuplicatesPage'),
         roles: ADMIN,
-        below: [{ path: 'links', page: movedTo('duplicates?show=reports') }],
       },
       {
         name: 'Full texts',
         icon: 'paper',
         path: 'full-texts',
         page: managing('FullTextsPage'),
-        below: [{ path: 'retrieval', page: movedTo('full-texts') }],
       },
       {
         name: 'Retractions',
@@ -274,10 +271,6 @@ export const MENU: MenuEntry[] = [
         icon: 'inbox',
         path: 'inbox',
         page: reviewing('InboxPage'),
-        below: [
-          { path: 'queries', page: movedTo('inbox') },
-          { path: 'changes', page: movedTo('inbox') },
-        ],
       },
     ],
   },

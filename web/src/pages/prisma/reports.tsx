@@ -1,5 +1,4 @@
 // The PRISMA diagram.
-import { Redirect } from 'wouter-preact';
 import { useProject } from '../../api/context';
 import { useGet } from '../../api/query';
 import { ChecksNote } from '../../components/checks/checks-note';
@@ -10,16 +9,12 @@ import { useAsOf } from '../../components/prisma/flow-scope';
 import { ChainRepair } from '../../components/stages/chain-repair';
 import { UpdateNote } from '../../components/versions/update-note';
 import { Card, Loaded, Page } from '../../ui/layout';
-import { useQueryState } from '../../ui/location';
 import { DroppedStudies } from './dropped-studies';
 
 export function PrismaPage() {
-  const { api, link } = useProject();
-  const [{ report }] = useQueryState();
+  const { link } = useProject();
   const asOf = useAsOf();
   const page = useGet('/prisma', {}, { asOf, diagram: true });
-  // Bookmarks of frozen reports have this parameter.
-  if (report) return <Redirect to={`/projects/${api.project}/versions/${report}`} replace />;
   return (
     <Page
       title="PRISMA"

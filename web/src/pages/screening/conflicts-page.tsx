@@ -25,8 +25,6 @@ export function ConflictsPage() {
   const { api, stages, link } = useProject();
   const screenings = stages.filter(({ profileId }) => profileId);
   const first = useLoad(() => firstConflict(api, screenings));
-  // Until release 0.6.0, this address listed the comparisons too.
-  if (screenings.length === 0) return <Redirect to={link('comparisons').slice(1)} replace />;
   if (first.value) return <Redirect to={link('adjudicate', ...first.value).slice(1)} replace />;
   return (
     <Page title="Conflicts">

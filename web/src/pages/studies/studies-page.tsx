@@ -1,5 +1,4 @@
 // The project's studies, filtered and sorted.
-import { useEffect } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { Button } from '../../ui/controls';
 import { count } from '../../rules/format';
@@ -30,10 +29,6 @@ export function StudiesPage() {
   const inPrisma = usePrismaCounts(hasRole('admin', 'reconciler') && showsIncluded(filters, stages));
   const stage = stages.find(({ id }) => id === filters['stage']);
   const list = useStudies(filters);
-  // Bookmarks from release 0.3.0 have `q`.
-  useEffect(() => {
-    if (filters['q']) change({ q: '', query: filters['q'] });
-  });
 
   const read = useRead(
     ['stage totals', stage?.id],

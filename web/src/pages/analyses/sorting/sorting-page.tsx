@@ -7,7 +7,7 @@ import { NoData } from '../proposals/no-data';
 import { suggestedSorting } from './late-arms';
 import { applyTabSteps, asGroups, sortable, withNameIds } from './names';
 import { Sorter } from './sorter';
-import { applySteps, upgradedStep } from './sorting';
+import { applySteps } from './sorting';
 import { ARMS, OUTCOMES, TIMES, type Subject } from './subjects';
 
 function SortingPage({ subject }: { subject: Subject }) {
@@ -28,7 +28,7 @@ function SortingPage({ subject }: { subject: Subject }) {
           current={suggestedSorting(found, plan)}
           names={names}
           analyses={analyses}
-          apply={(base, steps) => applySteps(base, steps.map(upgradedStep), analyses)}
+          apply={(base, steps) => applySteps(base, steps, analyses)}
           show={(sorting) => sorting}
           save={(sorting) => api.post('/interventions', {}, { sorting }, { refresh: false })}
         />

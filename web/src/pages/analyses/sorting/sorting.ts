@@ -53,10 +53,6 @@ function renamedFor(step: Step, sorting: Sorting, analyses: Analysis[]): Sorting
   return emptied.length === 1 ? applyStep(sorting, { kind: 'rename', from: emptied[0]!.name, to: step.to }) : sorting;
 }
 
-/** An unsaved step that release 0.5.0 left in the browser calls its names `arms`. */
-export const upgradedStep = (step: Step): Step =>
-  'arms' in step ? ({ ...step, names: step.arms as string[] } as Step) : step;
-
 /** An intervention goes with its last arm, unless an analysis compares it. */
 export function applySteps(base: Sorting, steps: Step[], analyses: Analysis[]): Sorting {
   return steps.reduce((before, step) => {

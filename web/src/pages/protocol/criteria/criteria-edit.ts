@@ -4,8 +4,8 @@ import { rebaseCriteria } from '../../../rules/rebase-criteria';
 import { useUnsent } from '../../../ui/unsent';
 import { isSame, tidied, type Definition, type Edited, type Profile } from './criteria';
 
-/** `base` is the version at the first edit. `from` is what `definition` is an edit of; 0.4.0 did not store it. */
-type Unsent = { base: number; from?: Definition; definition: Definition };
+/** `base` is the version at the first edit. `from` is what `definition` is an edit of. */
+type Unsent = { base: number; from: Definition; definition: Definition };
 
 export type CriteriaEdit = Edited & {
   /** Set while there are edits. */
@@ -14,18 +14,16 @@ export type CriteriaEdit = Edited & {
   discard: () => void;
 };
 
-function noteOf({ base, from }: Unsent, publishedVersion: number): string {
+function noteOf({ base }: Unsent, publishedVersion: number): string {
   if (base === publishedVersion) return 'These changes are not published yet. They are kept in this browser.';
-  const effect = from
-    ? 'Its changes are included above, but where you both changed the same box, your text replaces theirs.'
-    : 'Publishing them replaces it.';
+  const effect = 'Its changes are included above, but where you both changed the same box, your text replaces theirs.';
   return `You began these changes before version ${publishedVersion} was published. ${effect}`;
 }
 
 export function useCriteriaEdit(view: Profile): CriteriaEdit {
   const [unsent, setUnsent] = useUnsent<Unsent>(`criteria ${view.id}`);
   const stored = (view.definition ?? view.draft)!;
-  const definition = unsent ? rebaseCriteria(unsent.from ?? stored, unsent.definition, stored) : stored;
+  const definition = unsent ? rebaseCriteria(unsent.from, unsent.definition, stored) : stored;
   const discard = () => setUnsent(undefined);
   // Edits end when they are seen published, so also if the response to their publication was lost.
   useLayoutEffect(() => {
@@ -34,9 +32,8 @@ export function useCriteriaEdit(view: Profile): CriteriaEdit {
 
   function change(changes: Partial<Definition>) {
     const edited = { ...definition, ...changes };
-    const from = unsent && !unsent.from ? undefined : stored;
     if (isSame(edited, stored)) discard();
-    else setUnsent({ base: unsent?.base ?? view.publishedVersion, from, definition: edited });
+    else setUnsent({ base: unsent?.base ?? view.publishedVersion, from: stored, definition: edited });
   }
 
   return { view, definition, note: unsent && noteOf(unsent, view.publishedVersion), change, discard };
