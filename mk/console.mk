@@ -42,7 +42,7 @@ $(CONSOLE)/reference.js: $(wildcard web/src/pages/api-reference/*) api/openapi-3
 
 # The folders are listed too, so that a deleted page leaves the guide.
 GUIDE_FOLDERS = docs/guide docs/api docs/methods docs/operating
-$(CONSOLE)/guide/guide.css: $(GUIDE_FOLDERS) docs/moved.tsv web/src/app/tokens.css $(wildcard web/guide/* $(GUIDE_FOLDERS:%=%/*)) $(NPM_PACKAGES)
+$(CONSOLE)/guide/guide.css: $(GUIDE_FOLDERS) web/src/app/tokens.css $(wildcard web/guide/* $(GUIDE_FOLDERS:%=%/*)) $(NPM_PACKAGES)
 	@echo '  GEN $(@D)'
 	@rm -rf $(@D) && mkdir -p $(@D)
 	@$(ESBUILD) --platform=node --outfile=$(BUILD)/guide/build.mjs web/guide/build.ts

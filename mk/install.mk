@@ -11,7 +11,7 @@ BIN_SCRIPTS   = evidenced-local evidenced-setup evidenced-backup
 # Installed under their paths in the checkout, so that the links between them work.
 DOCUMENTS     = LICENSE README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md deploy/nginx.conf deploy/alerts.yaml \
                 deploy/Caddyfile deploy/compose.https.yaml $(wildcard api/openapi*) api/client/README.md tests/load/README.md \
-                docs/moved.tsv $(wildcard docs/*/*.* api/problems/*.md examples/*.*)
+                $(wildcard docs/*/*.* api/problems/*.md examples/*.*)
 
 # In the usual layout, programs find their files relative to themselves. In any other, they are given absolute paths.
 IS_RELOCATABLE = $(filter $(abspath $(bindir)/../share),$(abspath $(datadir)))

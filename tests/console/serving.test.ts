@@ -132,16 +132,6 @@ test('the guide is served under the same policy, and its links and those of the 
   assert.equal(guideFor('/projects/1'), 'guide/index.html');
 });
 
-test("the addresses of an earlier release's pages and sections lead on", async (t) => {
-  const daemon = await Daemon.start(installed);
-  t.after(() => daemon.done());
-  const served = async (name: string) => (await fetch(`${daemon.api}/app/guide/${name}`)).text();
-  assert.match(await served('api-conversions.html'), /"refresh" content="0; url=methods-conversions.html"/);
-  const withSections = await served('importing.html');
-  assert.match(withSections, /<p id="duplicates">.*href="searches.html#duplicates"/);
-  assert.doesNotMatch(withSections, /"refresh"/);
-});
-
 test('a console without the API reference and the guide is still served', async (t) => {
   const directory = mkdtempSync(join(tmpdir(), 'evidenced-console-'));
   t.after(() => rmSync(directory, { recursive: true }));

@@ -19,11 +19,6 @@ function referencesIn(source) {
   );
 }
 
-const moves = text('docs/moved.tsv')
-  .split('\n')
-  .filter((line) => line && !line.startsWith('#'))
-  .map((line) => line.split('\t').map((path) => `docs/${path}`));
-
 test('each page and section that a file outside the manual names exists', () => {
   const files = filesBelow('.').filter((path) => !UNREAD.test(path));
   const references = files.flatMap((path) => referencesIn(text(path)).map((target) => [path, target]));
@@ -43,20 +38,10 @@ test("each of the console's help topics is a section of the manual", () => {
 });
 
 for (const root of ['.', process.env.INSTALLED_DOCS]) {
-  test(`each moved page and section leads to one that exists below ${root}`, () => {
-    const broken = moves.filter(([, to]) => !exists(`${root}/${to}`));
-    assert.deepEqual(broken, []);
-  });
-
   test(`the section that released alerting rules name exists below ${root}`, () => {
     assert.ok(exists(`${root}/docs/operating/operating.md#alerts`));
   });
 }
-
-test('nothing that still exists is listed as moved', () => {
-  const present = moves.filter(([from]) => exists(from));
-  assert.deepEqual(present, []);
-});
 
 test('the hand-written manual has at most 50 pages and 50,000 words', () => {
   const generated = text('.gitattributes');

@@ -1,7 +1,6 @@
 // build DOCS OUTPUT: writes the guide, and the reference that it links to, as static pages without scripts.
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { movedSections, readMoves, redirectOf } from './moved';
 import { escapeHtml, render, type Rendered, servedName } from './render';
 
 const SECTIONS = { guide: 'Guide', api: 'Service', methods: 'Methods', operating: 'Operating' };
@@ -30,7 +29,7 @@ function pagesOf(section: string): string[] {
   return [...all].filter((path) => pages.has(path) && sectionOf(path) === section);
 }
 
-function documentOf(path: string, { title, html }: Pick<Rendered, 'title' | 'html'>, head = ''): string {
+function documentOf(path: string, { title, html }: Rendered): string {
   const own = sectionOf(path);
   const sections = Object.entries(SECTIONS).map(([section, name]) =>
     link(indexOf(section), name, section === own && 'true'),
@@ -44,7 +43,7 @@ function documentOf(path: string, { title, html }: Pick<Rendered, 'title' | 'htm
 <title>${escapeHtml(title)} · evidenced</title>
 <link rel="icon" href="../icon.svg">
 <link rel="stylesheet" href="guide.css">
-${head}</head>
+</head>
 <body>
 <header><a class="brand" href="../"><img src="../icon.svg" alt="" width="28" height="28">evidenced</a>${sections.join('')}</header>
 <main>
@@ -57,16 +56,10 @@ ${contents.join('\n')}
 `;
 }
 
-const moves = readMoves(join(docs, 'moved.tsv'), pages);
 const write = (path: string, html: string) => writeFileSync(join(output, servedName(path)), html);
 
 for (const path of files) {
   const page = pages.get(path);
-  if (page) write(path, documentOf(path, { ...page, html: page.html + movedSections(path, moves, page.html) }));
+  if (page) write(path, documentOf(path, page));
   else copyFileSync(join(docs, path), join(output, servedName(path)));
-}
-
-for (const move of moves.filter(({ page, anchor }) => !anchor && !pages.has(page) && sectionOf(page) in SECTIONS)) {
-  const { head, ...page } = redirectOf(move, moves);
-  write(move.page, documentOf(move.page, page, head));
 }
