@@ -46,7 +46,7 @@ lint-api: $(NPM_PACKAGES)
 	@$(if-web-changed) node_modules/.bin/tsc -p api
 
 # The front end's client: api/client made a package, and its tests: by itself, against the real daemon, and in a browser.
-# Types come from api/openapi.yaml, through api/client-description.ts.
+# Types come from api/openapi.yaml.
 
 FRONTEND           = $(BUILD)/client
 FRONTEND_SRCS      = $(wildcard api/client/src/*.ts api/client/src/*/*.ts)
@@ -59,12 +59,7 @@ PACKAGE            = $(FRONTEND)/package
 # client: the front end's client as an npm package in build/client/package
 client: $(PACKAGE)/made
 
-$(FRONTEND)/openapi.json: api/openapi.yaml api/client-description.ts api/document.ts $(NPM_PACKAGES)
-	@mkdir -p $(@D)
-	@node_modules/.bin/esbuild --bundle --platform=node --log-level=warning api/client-description.ts --outfile=$@.cjs
-	@$(NODE) $@.cjs api/openapi.yaml $@
-
-$(FRONTEND)/types/api.d.ts: $(FRONTEND)/openapi.json
+$(FRONTEND)/types/api.d.ts: api/openapi.yaml $(NPM_PACKAGES)
 	@mkdir -p $(@D)
 	@echo '  GEN $@'
 	@node_modules/.bin/openapi-typescript $< -o $@ >$@.log 2>&1 || { cat $@.log; exit 1; }

@@ -29,7 +29,7 @@ export { SignIn, SignInRefused } from './sign-in.js';
 export { IncompleteDownload, wholeBlob } from './downloads.js';
 export { Exports, type Exported, type ExportResult } from './exports.js';
 export { Files, type ByteRange, type Downloaded, type UploadOptions } from './files.js';
-export { Operations, type ImportOptions, type LoadOptions, type OperationResult, type OperationResultOrRefusal, type OperationView } from './operations.js';
+export { Operations, type ImportOptions, type LoadOptions, type OperationResult, type OperationView } from './operations.js';
 export { StudyLocks, type LockResult, type StudyPath } from './locks.js';
 export { watchPage } from './page.js';
 export { ProjectImports, type ProjectImportOptions } from './project-imports.js';

@@ -4,7 +4,7 @@ import type { CommandOptions, Commands, Result } from './commands.js';
 import { pause } from './environment.js';
 import type { ReadResult } from './reads.js';
 import { bodyOf, headersOf, markWith, previewFile, sendWithRecipes, type RecipeOptions } from './recipes.js';
-import type { AnswerOf, AnyProblem, OperationOf, OperationRefusal, PathOf, RequestOf, Schemas } from './types.js';
+import type { AnswerOf, AnyProblem, OperationOf, PathOf, RequestOf, Schemas } from './types.js';
 import { pathOf, retryAfterOf, type Wire } from './wire.js';
 
 export type OperationView = Schemas['OperationView'];
@@ -25,10 +25,8 @@ export type FollowOptions = Patience & {
 
 type RefusalOption = {
   /** End a refused operation with its problem, such as `NotReady`, instead of `Done`. The problem has the `operation`. */
-  refusalAsProblem: boolean;
+  refusalAsProblem?: boolean;
 };
-
-export type OperationResultOrRefusal = OperationResult | (OperationRefusal & { retryAfterMs: number | null });
 
 export type ImportOptions = FollowOptions & Pick<CommandOptions, 'intent' | 'onId'> & {
   /** Only a hint: the service detects the format from the content. */
@@ -190,7 +188,7 @@ export class Operations {
    * Begin any operation, such as a preview, a settings change or a stage completion, and follow it to its end. If it is
    * refused, the result is its problem, such as `NotReady`, which has the `operation`.
    */
-  async run<P extends OperationPath>(template: P, request: OperationRequest<P>, options: FollowOptions & CommandOptions & { refusalAsProblem?: true } = {}): Promise<OperationResultOrRefusal> {
+  async run<P extends OperationPath>(template: P, request: OperationRequest<P>, options: FollowOptions & CommandOptions & { refusalAsProblem?: true } = {}): Promise<OperationResult> {
     const begun = await this.#commands.send('post', template, request, options);
     return this.#toTheEnd(request.path.project, begun as Result<OperationView>, { ...options, refusalAsProblem: true });
   }
@@ -202,9 +200,7 @@ export class Operations {
   }
 
   /** Until it is settled, however long that takes; until the signal, or nobody answers any more. */
-  follow(project: string, operation: string, options: FollowOptions & RefusalOption): Promise<OperationResultOrRefusal>;
-  follow(project: string, operation: string, options?: FollowOptions): Promise<OperationResult>;
-  async follow(project: string, operation: string, options: FollowOptions & Partial<RefusalOption> = {}): Promise<OperationResultOrRefusal> {
+  async follow(project: string, operation: string, options: FollowOptions & RefusalOption = {}): Promise<OperationResult> {
     const path = pathOf('/v1/projects/{project}/operations/{operation}', { project, operation });
     const prefer = options.refusalAsProblem ? { Prefer: 'refusal-as-problem' } : {};
     for (let etag: string | null = null; ;) {
@@ -224,7 +220,7 @@ export class Operations {
     }
   }
 
-  async #toTheEnd(project: string, begun: Result<OperationView>, options: FollowOptions & Partial<RefusalOption>): Promise<OperationResult> {
+  async #toTheEnd(project: string, begun: Result<OperationView>, options: FollowOptions & RefusalOption): Promise<OperationResult> {
     if (begun.outcome !== 'Done') return begun;
     options.onProgress?.(begun.receipt);
     const wantsProblem = options.refusalAsProblem && begun.receipt.status === 'refused';

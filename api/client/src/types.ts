@@ -34,7 +34,4 @@ export type ProblemOf<O> = O extends { responses: infer R } ? { [S in keyof R]: 
  * show `detail` to the person.
  */
 export type AnyProblem = Extract<
-  Schemas[Exclude<keyof Schemas, OperationRefusal['outcome']>], { type: string; title: string; detail: string; outcome: string; retryable: boolean }>;
-
-/** The problems that only a refused operation gives. */
-export type OperationRefusal = Schemas['NotReady' | 'Cancelled'];
+  Schemas[keyof Schemas], { type: string; title: string; detail: string; outcome: string; retryable: boolean }>;
