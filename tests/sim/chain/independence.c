@@ -197,7 +197,7 @@ static void set_up(struct independence *model) {
 static void activate(struct independence *model) {
     model->chain->action = "the activation";
     house_restart_at_level(&model->chain->house, EVD_RECORDS_LEVEL);
-    model->is_strict = true;
+    model->is_strict = model->is_activated = true;
     end_step(model, ~0U);
 }
 
@@ -212,7 +212,8 @@ static void dump_and_load(struct independence *model) {
 
 void independence_run(struct chain *chain, unsigned marks[MARKS]) {
     enum blinding blinding = chain->seed % BLINDINGS;
-    struct independence model = {.chain = chain, .is_strict = blinding == FROM_THE_START};
+    struct independence model = {.chain = chain};
+    model.is_strict = model.is_activated = blinding == FROM_THE_START;
     set_up(&model);
     while (chain->step < STEPS) {
         if (chain->step == SWITCH_STEP && blinding == BY_ACTIVATION) activate(&model);

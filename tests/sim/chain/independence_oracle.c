@@ -88,12 +88,12 @@ static bool cancels_vote(const struct independence *model, struct target at) {
     return !has_other_vote || (!has_other_rating && !history->was_settled && mark_of(model, at) == INDEPENDENT);
 }
 
-/* A withdrawn vote is either cancelled or stays rated. The activation brings that, with strictness. */
+/* A withdrawn vote is either cancelled or stays rated. The activation brings that. */
 void independence_note_withdrawal(struct independence *model, struct target at) {
     struct history *history = &model->histories[at.stage][at.study];
     struct involvement *own = &history->members[at.who];
-    own->is_rated = model->is_strict && !cancels_vote(model, at);
-    if (!model->is_strict || own->is_rated) return;
+    own->is_rated = model->is_activated && !cancels_vote(model, at);
+    if (!model->is_activated || own->is_rated) return;
     own->has_handed_in = false;
     own->reported = NO_MARK;
     unsigned kept = 0;

@@ -61,14 +61,16 @@ static enum result result_of(const struct chain_stage *stage, const struct evd_p
     if (stage->mode == MAJORITY) needed = panel;
     bool is_split = tally.includes > 0 && tally.excludes > 0;
     enum result ruled = ruling != NULL && ruling->verdict.value == EVD_VERDICT_INCLUDE ? INCLUDED : EXCLUDED;
-    *ret_missing_votes = 0;
+    const bool is_merge_conflict = merge != NULL && tally.merged == votes && votes == merge->inputs.count;
+    const size_t wanted = needed + (stage->mode == TIE_BREAK && is_split);
+    *ret_missing_votes = votes < wanted ? wanted - votes : 0;
     if (ruling != NULL && !is_rechecked(stage, ruling) && tally.adjudicated == votes &&
         votes == entry->adjudicated_inputs.count &&
-        (merge == NULL || !evd_uuid_equal(merge->void_adjudication, ruling->decision)))
+        (merge == NULL || !evd_uuid_equal(merge->void_adjudication, ruling->decision))) {
+        if (!is_merge_conflict) *ret_missing_votes = 0; /* settling a merge does not replace the planned votes */
         return ruled;
-    size_t wanted = needed + (stage->mode == TIE_BREAK && is_split);
-    if (votes < wanted) *ret_missing_votes = wanted - votes;
-    if (merge != NULL && tally.merged == votes && votes == merge->inputs.count) return CONFLICT;
+    }
+    if (is_merge_conflict) return CONFLICT;
     if (votes < needed) return votes == 0 ? UNTOUCHED : PENDING;
     if (stage->mode >= TIE_BREAK ? tally.includes == tally.excludes : is_split) return CONFLICT;
     enum result voted = tally.includes > tally.excludes ? INCLUDED : EXCLUDED;
