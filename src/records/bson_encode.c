@@ -211,21 +211,3 @@ bool evd_bson_can_store(const struct evd_type *type, const void *record, struct 
     return evd_bson_decode(type, image.bson, image.size_bytes, scratch, evd_arena_alloc(scratch, type->size_bytes)) !=
            EVD_DECODED_CORRUPT;
 }
-
-static const struct evd_field *overlong_list_in(const struct evd_field *field, const void *member) {
-    const union evd_member at = {.any = member};
-    if (field->kind == EVD_KIND_NEST) return *at.nest == NULL ? NULL : evd_bson_overlong_list(field->of, *at.nest);
-    if (field->kind != EVD_KIND_LIST && field->kind != EVD_KIND_STRINGS && field->kind != EVD_KIND_UUIDS) return NULL;
-    if (at.list->count > field->max) return field;
-    const struct evd_field *found = NULL;
-    for (size_t i = 0; field->kind == EVD_KIND_LIST && i < at.list->count && found == NULL; i++)
-        found = evd_bson_overlong_list(field->of, (const uint8_t *)at.list->items + i * field->of->size_bytes);
-    return found;
-}
-
-const struct evd_field *evd_bson_overlong_list(const struct evd_type *type, const void *from) {
-    const struct evd_field *found = NULL;
-    for (size_t i = 0; i < type->field_count && found == NULL; i++)
-        found = overlong_list_in(&type->fields[i], (const uint8_t *)from + type->fields[i].offset);
-    return found;
-}

@@ -8,10 +8,12 @@
  *   - a command on exposures writes exposures and nothing else; a command of the fleet its own records
  *   - a command on a draft writes drafts and nothing else; a refusal writes copies of drafts and nothing else
  *   - evidence and the ledger are never replaced or deleted, except with their project
+ *   - a record has its required structs, and no negative count
  *   - no key is written twice, and every replaced record was read
  */
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/sessions/head_page.h"
+#include "evidenced/records/bounds.h"
 #include "evidenced/records/bson.h"
 #include "runtime/private.h"
 
@@ -209,7 +211,10 @@ static void check_write(struct evd_call *call, const struct sought *written, con
         violated(call, "an append-only record is replaced or deleted", type_of(write)->name);
     if (write->kind == EVD_DELETE || call->writes->copies) return;
     if (write->kind == EVD_REPLACE) checking.before = decode(call, type_of(write), write->before);
-    (void)walk_references(type_of(write), decode(call, type_of(write), write->after), check_reference, &checking);
+    const void *after = decode(call, type_of(write), write->after);
+    const struct evd_field *unsound = evd_unsound_field(type_of(write), after);
+    if (unsound != NULL) violated(call, "a field is negative or absent, so a dump would not load", unsound->key);
+    (void)walk_references(type_of(write), after, check_reference, &checking);
 }
 
 static const struct sought *sort_distinct_keys(struct evd_call *call) {

@@ -1,6 +1,7 @@
 #include "evidenced/runtime/writes.h"
 
 #include "evidenced/base/limits.h"
+#include "evidenced/records/bounds.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/copy.h"
@@ -36,7 +37,7 @@ static struct evd_key key_of(const struct evd_call *call, const struct evd_type 
 /* Readers rely on the decoder's bounds. A record that exceeded one could be stored, but never be read again. */
 static struct evd_image encode(struct evd_call *call, const struct evd_type *type, const struct evd_record *record) {
     struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_field *list = evd_bson_overlong_list(type, record);
+    const struct evd_field *list = evd_overlong_list(type, record);
     if (list != NULL)
         evd_attempt_settle_size(call, list->max,
                                 evd_text_print(arena, "entries in the stored list `%s`", list->key).bytes);

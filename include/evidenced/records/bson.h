@@ -37,9 +37,6 @@ void *evd_bson_copy(const struct evd_type *type, const void *from, struct evd_ar
 /** Would it be read back? Not if a text or a list exceeds its bound. */
 bool evd_bson_can_store(const struct evd_type *type, const void *record, struct evd_arena *scratch);
 
-/** The first list, at any depth, that has more elements than its bound, and so would not decode. NULL if none has. */
-const struct evd_field *evd_bson_overlong_list(const struct evd_type *type, const void *from);
-
 /** Would both structs be stored as the same bytes? */
 bool evd_bson_equal(const struct evd_type *type, const void *a, const void *b, struct evd_arena *arena);
 

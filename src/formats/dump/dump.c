@@ -1,6 +1,7 @@
 #include "evidenced/formats/dump/dump.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/records/bounds.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/level.h"
@@ -115,6 +116,7 @@ static enum evd_dump_fault decode_record(struct evd_dump_record *record, struct 
     case EVD_DECODED_UNKNOWN_NAME: return EVD_DUMP_NEWER;
     case EVD_DECODED_CORRUPT: return EVD_DUMP_DAMAGED;
     }
+    if (evd_unsound_field(type, record->decoded) != NULL) return EVD_DUMP_DAMAGED;
     record->image.version = record->decoded->version;
     return record->decoded->version < 1 || evd_uuid_is_nil(record->decoded->id) ? EVD_DUMP_DAMAGED : EVD_DUMP_SOUND;
 }
