@@ -46,17 +46,22 @@ const char *evd_ctl_path(struct evd_ctl *ctl, enum evd_ctl_path path, const char
     return evd_buffer_text(&text).bytes;
 }
 
-void evd_ctl_query(struct evd_buffer *path, const char *name, struct evd_text value) {
+void evd_ctl_escape(struct evd_buffer *path, struct evd_text text) {
     static const char plain[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~";
-    struct evd_text so_far = evd_buffer_text(path);
-    bool is_first = memchr(so_far.bytes, '?', so_far.size_bytes) == NULL;
-    evd_buffer_print(path, "%c%s=", is_first ? '?' : '&', name);
-    for (size_t i = 0; i < value.size_bytes; i++) {
-        if (memchr(plain, value.bytes[i], sizeof plain - 1) != NULL)
-            evd_buffer_add_byte(path, (uint8_t)value.bytes[i]);
+    for (size_t i = 0; i < text.size_bytes; i++) {
+        if (memchr(plain, text.bytes[i], sizeof plain - 1) != NULL)
+            evd_buffer_add_byte(path, (uint8_t)text.bytes[i]);
         else
-            evd_buffer_print(path, "%%%02X", (unsigned)(unsigned char)value.bytes[i]);
+            evd_buffer_print(path, "%%%02X", (unsigned)(unsigned char)text.bytes[i]);
     }
+}
+
+void evd_ctl_query(struct evd_buffer *path, const char *name, struct evd_text value) {
+    struct evd_text so_far = evd_buffer_text(path);
+    evd_buffer_add_byte(path, memchr(so_far.bytes, '?', so_far.size_bytes) == NULL ? '?' : '&');
+    evd_ctl_escape(path, evd_text_from(name));
+    evd_buffer_add_byte(path, '=');
+    evd_ctl_escape(path, value);
 }
 
 /* Keys. */

@@ -15,6 +15,9 @@ struct evd_buffer;
  */
 const char *evd_ctl_path(struct evd_ctl *ctl, enum evd_ctl_path path, const char *id);
 
+/** Append the text, percent-encoded. */
+void evd_ctl_escape(struct evd_buffer *path, struct evd_text text);
+
 /** Append `?name=value` or `&name=value`, percent-encoded. The buffer begins with the path. */
 void evd_ctl_query(struct evd_buffer *path, const char *name, struct evd_text value);
 

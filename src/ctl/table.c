@@ -32,7 +32,8 @@ const struct evd_ctl_exit_row evd_ctl_exits[] = {
 const size_t evd_ctl_exit_count = EVD_COUNT_OF(evd_ctl_exits);
 
 const struct evd_ctl_path_row evd_ctl_paths[EVD_CTL_PATH_COUNT] = {
-#define EVD_CTL_PATH(id, method, path) {(method), (path)},
+#define EVD_CTL_PATH(id, name, method, path, body, answer)                                                             \
+    {(name), (method), (path), EVD_CTL_BODY_##body, EVD_CTL_ANSWER_##answer},
 #include "paths.def"
 };
 

@@ -111,7 +111,10 @@ enum evd_ctl_path {
 };
 
 struct evd_ctl_path_row {
+    const char *name; /* of the command; NULL: it is none */
     const char *method, *path;
+    enum { EVD_CTL_BODY_NONE, EVD_CTL_BODY_JSON, EVD_CTL_BODY_FILE } body;
+    enum { EVD_CTL_ANSWER_JSON, EVD_CTL_ANSWER_FILE, EVD_CTL_ANSWER_OPERATION } answer;
 };
 
 extern const struct evd_ctl_path_row evd_ctl_paths[EVD_CTL_PATH_COUNT];

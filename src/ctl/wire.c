@@ -3,6 +3,7 @@
 #include "wire.h"
 
 #include "download.h"
+#include "evidenced/base/array.h"
 #include "interrupt.h"
 #include "progress.h"
 
@@ -182,6 +183,8 @@ static void add_headers(struct exchange *exchange) {
         (void)snprintf(line, sizeof line, "Idempotency-Key: %s", call->key);
         add_header(exchange, line);
     }
+    for (size_t i = 0; i < EVD_COUNT_OF(call->headers); i++)
+        if (call->headers[i] != NULL) add_header(exchange, call->headers[i]);
     if (call->sink != NULL && evd_ctl_download_needs_mark(call->path))
         add_header(exchange, "Prefer: " EVD_END_MARK_PREFERENCE);
     if (call->prefer_wait_s > 0) {

@@ -34,6 +34,7 @@ struct evd_ctl_progress;
 struct evd_ctl_call {
     const char *method, *path; /* the path with its query */
     const char *key;           /* Idempotency-Key; NULL: none */
+    const char *headers[2];    /* further lines; NULL: none */
     const char *content_type;  /* of the body; NULL: there is none */
     struct evd_text body;      /* in memory, or */
     int file;                  /* read from its start, when `is_file` */

@@ -38,7 +38,7 @@ struct history {
 
 struct independence {
     struct chain *chain;
-    bool is_strict;    /* by the activation, or by loading the project from a dump */
+    bool is_strict; /* by the activation, or by loading the project from a dump */
     bool is_activated;
     unsigned roles[MEMBERS];
     struct history histories[STAGES][MAX_STUDIES];
