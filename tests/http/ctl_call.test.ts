@@ -46,10 +46,7 @@ test('it sends JSON and files, awaits an operation, and saves a download', async
   const file = 'title,year\nAspirin after stroke,2001\nIron in pregnancy,2010\n';
   const imported = JSON.parse(run(['CreateImport', 'source=Embase & more', '@-'], file).stdout);
   assert.equal(imported.status, 'succeeded');
-  assert.deepEqual(
-    call(['ListSources']).items.map((source: { name: string }) => source.name),
-    ['Embase & more'],
-  );
+  assert.equal(call(['GetImportSource', `operation=${imported.id}`]).source, 'Embase & more');
   const { items } = call(['ListStudies', 'limit=1']);
   assert.equal(items.length, 1);
   assert.equal(call(['GetStudy', `study=${items[0].id}`]).title, items[0].title);
@@ -76,5 +73,5 @@ test('it names what a command line lacks, and prints a refusal as its problem', 
   ] as const)
     assert.match(run([...words], '', 2).stderr, sentence);
   assert.equal(JSON.parse(run(['CreateProject'], '', 3).stdout).status, 400);
-  assert.equal(JSON.parse(run(['GetStudy', 'study=../members'], '', 4).stdout).status, 404);
+  assert.equal(JSON.parse(run(['GetStudy', 'study=../members'], '', 3).stdout).detail, 'The request URL is malformed.');
 });

@@ -229,6 +229,6 @@ EVD_TEST_MAIN("formats: pictures", a_file_that_is_cut_anywhere_is_refused, any_c
               a_jpeg_needs_a_frame_that_browsers_draw_within_the_limit, a_jpeg_has_the_size_that_a_browser_shows,
               a_sound_header_over_too_few_pixels_is_damage, the_header_alone_decides_the_limits,
               a_progressive_jpeg_states_its_memory_before_it_takes_any, a_jpeg_may_have_a_million_exif_segments,
-              a_marker_without_a_length_is_sound_and_noticed, a_png_has_little_data_after_its_last_row,
+              a_marker_without_a_length_is_sound, a_png_has_little_data_after_its_last_row,
               a_stored_jpeg_that_the_budget_could_never_decode_is_trusted,
               a_page_shrinks_its_picture_and_escapes_its_texts)
