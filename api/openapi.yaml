@@ -9069,11 +9069,6 @@ paths:
             any of its imports and any version of the review. Case is ignored.
           schema:
             type: string
-        - name: q
-          in: query
-          description: Only studies that SearchStudies finds, in its order. Not with `sort` or `descending`.
-          schema:
-            type: string
         - name: sort
           in: query
           description: The order; `title` by default. Titles and authors are compared by their first 64 bytes, without case,
@@ -9094,7 +9089,7 @@ paths:
         - name: query
           in: query
           description: Only studies that match this query (docs/guide/searches.md#finding-studies), or whose identifier it is.
-            Empty, it matches all. At most 4,000 bytes. Not with `q`.
+            Empty, it matches all. At most 4,000 bytes.
           schema:
             type: string
         - name: details
@@ -33553,8 +33548,8 @@ paths:
         - Exports
       summary: Draft the methods of a paper
       description: |-
-        Plain text on the sources, the reviewers of each step, their agreement and how conflicts were settled. What the
-        authors must add is in square brackets. The wording may change between releases.
+        The manuscript's methods and search strategies as plain text, without citations. What the authors must add is in
+        square brackets. The wording may change between releases.
 
         It counts only current gold, and says how many studies that leaves out.
 
@@ -33619,7 +33614,12 @@ paths:
             text/plain:
               schema:
                 type: string
-              example: Records were identified from Embase (n = 212; imported on 1 March 2026).
+              example: |-
+                Methods
+
+                Review question
+
+                Does aspirin prevent a second stroke?
         "304":
           $ref: "#/components/responses/NotModified"
         "400":
@@ -37296,13 +37296,13 @@ components:
         findingId:
           type: string
           format: uuid
-          description: The finding's id, from this or an earlier release.
+          description: The finding's id.
         key:
           type:
             - string
             - "null"
           format: uuid
-          description: Its key. Send it where it differs from the id, or a rename ends the acceptance.
+          description: Not needed. If it is given, it is accepted in place of the id.
         reason:
           type: string
           maxLength: 2000
@@ -61306,8 +61306,7 @@ components:
         id:
           type: string
           format: uuid
-          description: What accepts or reopens it. That is its key, unless the project was created before the activation of
-            release 0.9.0. Such a project keeps the ids of 0.8.0.
+          description: What accepts or reopens it. That is its key, unless an earlier release accepted it under another id.
         key:
           type: string
           format: uuid

@@ -113,7 +113,7 @@ test('the lists and the methods agree with the flow, and earlier ones outlast ev
   ]);
   assert.equal((await read(review, `/profiles/${texts.profile}/agreement`)).pairs[0].cohenKappa, '0.500000');
   assert.match(
-    paragraphs.at(-1)!,
+    paragraphs[first + 4]!,
     /screened elsewhere \(n = 3\).*removed after screening began \(n = 1\)\. The agreement leaves them out.*await a decision \(n = 1\)/,
   );
 

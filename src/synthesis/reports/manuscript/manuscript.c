@@ -59,6 +59,7 @@ static void write_ris(const struct evd_manuscript *manuscript, struct evd_buffer
 
 static bool file_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
     const struct file *file = call->state;
+    evd_sheet_start(&stream->sheet, out); /* the byte order mark, if it was requested */
     if (stream->part.source == &evd_source_manuscript_parts) {
         const struct evd_manuscript_parts parts = evd_manuscript_split(file->manuscript, evd_call_arena(call));
         evd_json_write(&evd_type_manuscript_parts, &parts, out);
