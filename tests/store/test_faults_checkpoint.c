@@ -83,11 +83,12 @@ static enum evd_purge_status purge_checkpoint(void) {
     return status;
 }
 
+/* Each attempt leaves an empty log, which the next must copy too. So two more syncs get it one step further. */
 START_TEST(the_format_rises_only_once_the_checkpoint_is_whole) {
     int64_t syncs = 0;
     make_old_store();
     memcpy(disk.prefix, checkpoint, sizeof checkpoint);
-    for (disk_fails(FAULTFS_SYNC, 0, -1, ENOSPC); !opens(); disk_fails(FAULTFS_SYNC, ++syncs, -1, ENOSPC)) {
+    for (disk_fails(FAULTFS_SYNC, 0, -1, ENOSPC); !opens(); disk_fails(FAULTFS_SYNC, syncs += 2, -1, ENOSPC)) {
         ck_assert_msg(strstr(refusal, "No space left") != NULL && strstr(refusal, "not upgraded") != NULL, "%s",
                       refusal);
         ck_assert(!exists("") && !exists(".tmp"));
