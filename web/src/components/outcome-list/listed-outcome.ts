@@ -99,10 +99,7 @@ export function checkedOutcomes(rows: ListedOutcome[], published: ListedOutcome[
   });
 }
 
-/**
- * Release 0.6.0 reads only `direction`, and leaves out results whose directions differ. So it is set from the event
- * only where no row can be affected.
- */
+/** Copies the event into `direction`, which a load of results reads. Use it only where no result can have another. */
 export const withReleasedDirection = (listed: ListedOutcome): ListedOutcome =>
   listed.outcome.event && basisOf(listed.outcome.type) !== 'score'
     ? { ...listed, outcome: { ...listed.outcome, direction: directionOf(listed.outcome.event) } }

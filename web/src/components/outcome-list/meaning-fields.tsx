@@ -23,7 +23,7 @@ export function MeaningFields({ outcome, scope, onChange }: Props) {
 
   function chooseEstimate(estimate?: Estimate) {
     setChosen(estimate);
-    // With an event, `direction` was only its copy for release 0.6.0.
+    // With an event, `direction` was only its copy.
     if (event) onChange({ ...outcome, event: undefined, direction: undefined });
   }
 

@@ -43,7 +43,6 @@ function screeningStatus(study: Study, stage: Stage): Status {
 function formStatus(study: Study, stage: Stage): Status {
   const form = study.forms.find(({ formId }) => formId === stage.formId);
   const { hasGold, goldState } = positionIn(study, stage) ?? {};
-  // A daemon of 0.4.0 does not send the state.
   if (hasGold) return goldState ? GOLD[goldState] : { label: 'Final answers', tone: 'info' };
   if (form?.ready) return { label: 'Extracted', tone: 'info' };
   return form?.places ? { label: 'Being extracted', tone: 'info' } : { label: 'Not extracted' };
