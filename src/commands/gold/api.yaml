@@ -280,6 +280,7 @@ types:
       task: "The task."
       inputsChanged: "The candidates changed after they were pinned. Start again to see them."
       candidates: "How many there are."
+      presentNames: Of the outcomes that were renamed.
       ownCandidate: "The label of the caller's own answers."
       stableOrder: "The candidates' labels, in an order that stays when their answers change, and that does not tell who they are."
       names: "Present only with `ownCandidate`. An author without a name is left out."
@@ -308,6 +309,7 @@ types:
       retractionReason: "Set if this snapshot is a retraction, which has no answers."
       correctionReason: "The `reason` that it was published with."
       answers: "All accepted answers."
+      presentNames: Of the outcomes that were renamed.
       soughtFormVersion: "A load completed one of its candidates without all that the form gained after this version. Show that too with the next additions."
   query_view:
     description: A query on a gold answer.

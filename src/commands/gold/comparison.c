@@ -7,6 +7,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/independence.h"
+#include "evidenced/workflow/present_names.h"
 #include "evidenced/workflow/review.h"
 #include "evidenced/workflow/shared_answers.h"
 
@@ -25,6 +26,7 @@ struct comparing {
     const struct evd_person **authors; /* by candidate. NULL for a third person, who judges without knowing them */
     evd_uuid *ranks;                   /* by candidate: what `stableOrder` sorts by */
     struct evd_comparison comparison;
+    const struct evd_renames *renames;
     struct evd_outcome outcome;
 };
 
@@ -125,6 +127,7 @@ static void comparison_read(struct evd_call *call) {
     evd_compare_pruned(&state->comparison, &state->based.resolution, evd_call_arena(call));
     want_authors(call, state);
     read_sessions(call, state);
+    state->renames = evd_renames_read(call, state->form);
     if (!has_seen_inputs(state, task))
         evd_earlier_gold_offer(call, state->study, &state->comparison, &state->based.resolution);
 }
@@ -267,6 +270,10 @@ static void comparison_derive(struct evd_call *call) {
     show_rows(state, &view, evd_call_arena(call));
     show_names(state, &view, evd_call_arena(call));
     view.stable_order = stable_order(state, evd_call_arena(call));
+    const struct evd_present_names names =
+        evd_present_names_show_compared(state->renames, comparison, evd_call_arena(call));
+    view.present_names.items = names.items;
+    view.present_names.count = names.count;
     evd_call_receipt(call, &evd_type_comparison_view, &view);
 }
 

@@ -4,6 +4,7 @@
 #include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/records/list.h"
 #include "evidenced/records/placed_id.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/glossary.h"
 #include "evidenced/workflow/gold_state.h"
 #include "evidenced/workflow/lineage.h"
@@ -180,6 +181,7 @@ void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read,
     snapshot->pin_count = (int64_t)count;
     for (size_t i = 0; i < count; i++)
         snapshot->has_figures |= evd_quotes_have_figure(publication->gold.answers[i].quotes);
+    snapshot->has_whole_names = evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS;
     snapshot->published_at = call->now_ms;
     snapshot->base.id = head.snapshot = task->gold =
         evd_made_id("goldSnapshot", head.base.id, call->command_id, (uint64_t)snapshot->seq);

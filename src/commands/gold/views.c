@@ -6,6 +6,7 @@
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/gold_state.h"
+#include "evidenced/workflow/present_names.h"
 #include "evidenced/workflow/review.h"
 
 static const struct evd_parameter snapshot_parameter = {.name = "goldId", .kind = EVD_PARAMETER_UUID};
@@ -73,6 +74,7 @@ struct gold {
     struct evd_answers answers;
     enum evd_gold_state state;
     int64_t sought_seq;
+    const struct evd_renames *renames;
 };
 
 static struct evd_outcome gold_refuse(struct evd_call *call) {
@@ -91,7 +93,9 @@ static struct evd_outcome gold_refuse(struct evd_call *call) {
 
 static void gold_read(struct evd_call *call) {
     struct gold *state = EVD_CALL_STATE(call, gold);
+    const struct evd_form *form;
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
+    EVD_WANT(call, FORM, call->ids.form, &form);
     evd_reader_fetch(call);
     if (evd_gold_refuse_reader(call, state->study).code != EVD_OK) return;
     const struct evd_gold_task *task = evd_task_find(state->study, call->ids.form);
@@ -104,6 +108,7 @@ static void gold_read(struct evd_call *call) {
         EVD_WANT(call, GOLD_QUERY, task->queries.items[i], &state->queries[i]);
     evd_reader_fetch(call);
     evd_answers_read(call, &state->answers);
+    state->renames = evd_renames_read(call, form);
     if (state->snapshot != NULL && state->snapshot->form_version > 1)
         state->sought_seq = evd_gold_left_open_seq(evd_gold_inputs_read(call, state->snapshot));
     const struct evd_gold_subject subject = {state->study, state->snapshot, state->answers.revisions};
@@ -139,6 +144,13 @@ static void gold_derive(struct evd_call *call) {
                               evd_uuid_equal(state->queries[at]->head, state->answers.revisions[i]->head);
         view.answers.items[view.answers.count++] = answer;
     }
+    const struct evd_named_answers named = {.revisions = state->answers.revisions,
+                                            .count = state->answers.pins.count,
+                                            .seen_seq = snapshot->form_version,
+                                            .map = state->answers.map};
+    const struct evd_present_names names = evd_present_names_show(state->renames, named, evd_call_arena(call));
+    view.present_names.items = names.items;
+    view.present_names.count = names.count;
     evd_call_receipt(call, &evd_type_gold_view, &view);
 }
 

@@ -326,6 +326,9 @@ types:
   answer_revision_view:
     description: An answer's value at one revision.
     members: {revision: Which revision of the answer this is.}
+  present_name:
+    description: An answer that picks a renamed outcome, or has one of its former names. Show `name` in its place.
+    members: {value: "As it is stored, and as requests give it.", name: "The outcome's present name."}
   answer_view:
     description: One answer.
   definition_vector:
@@ -393,6 +396,7 @@ types:
       needsAdditions: "It counts, and a publication asks for what was added to the form since. Complete it on the published version."
       soughtFormVersion: "A load completed it without all that the form gained after this version. Ask for that too before the next Complete."
       draftEtag: The draft's etag; null when there is no draft.
+      presentNames: Of the outcomes that were renamed.
       formVersion: The version of the form the newest version was made with; null before the first.
       state: Null before the first version.
       versionId: "The newest version: the `baseVersion` of the next Save. Null before the first."

@@ -12,6 +12,7 @@
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/present_names.h"
 #include "evidenced/workflow/review.h"
 
 evd_uuid evd_session_named(struct evd_call *call) {
@@ -75,6 +76,7 @@ struct get_session {
     const struct evd_form *form;
     const struct evd_form_session_version *version; /* NULL: nothing was saved yet */
     struct evd_answers answers;
+    const struct evd_renames *renames;
     int64_t first_exposed;
     evd_stamp untracked_from;
     struct evd_outcome outcome;
@@ -91,6 +93,7 @@ static void get_read(struct evd_call *call) {
     EVD_WANT(call, FORM_SESSION_VERSION, state->session->current_version, &state->version);
     evd_reader_fetch(call);
     evd_answers_read_current(call, &state->answers, state->session->study, state->session->author);
+    state->renames = evd_renames_read(call, state->form);
     state->first_exposed = first_exposed_seq(call, state->session->base.id);
     state->untracked_from = evd_untracked_access_read(call, state->version);
 }
@@ -126,6 +129,12 @@ static void get_derive(struct evd_call *call) {
     }
     view.answers.items = evd_answers_show(call, &state->answers);
     view.answers.count = state->answers.pins.count;
+    const struct evd_named_answers named = {.revisions = state->answers.revisions,
+                                            .count = state->answers.pins.count,
+                                            .seen_seq = session->pinned_form_version};
+    const struct evd_present_names names = evd_present_names_show(state->renames, named, evd_call_arena(call));
+    view.present_names.items = names.items;
+    view.present_names.count = names.count;
     evd_call_receipt(call, &evd_type_session_view, &view);
 }
 

@@ -41,7 +41,7 @@
  *   - Names are equal if they differ only in case and outer spaces (evd_name_key).
  *   - Records from 0.7.0 or earlier have no ids. They get them on each read, from the outcome that had the name when it
  *     was written. If two outcomes have had that name, the result is marked as doubtful for a person to check.
- *   - A name that begins with an outcome, such as "Pain, 6 weeks", is taken apart once (synthesis's composed.h).
+ *   - A name that begins with an outcome, such as "Pain, 6 weeks", is taken apart once (synthesis's typed_titles.h).
  *   - No rule looks an id up by a past name. tools/arch-check lets only the folders called identity include
  *     name_history.h.
  */

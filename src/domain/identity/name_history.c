@@ -66,7 +66,7 @@ struct evd_text evd_entry_corrected_unit(const struct evd_glossary_entry *entry,
     return unit;
 }
 
-static bool ends_name(struct evd_text rest) {
+bool evd_title_name_may_end(struct evd_text rest) {
     return rest.size_bytes == 0 || rest.bytes[0] == ',' || rest.bytes[0] == ':' ||
            evd_text_starts_with(rest, EVD_TEXT(" at "));
 }
@@ -85,7 +85,7 @@ struct evd_title_word evd_title_word_of(struct evd_word word, struct evd_text ti
     for (size_t i = 0; i < EVD_COUNT_OF(starts); i++)
         for (size_t end = title.size_bytes; end > starts[i]; end--) {
             const struct evd_text name = {title.bytes + starts[i], end - starts[i]};
-            if (!ends_name((struct evd_text){title.bytes + end, title.size_bytes - end})) continue;
+            if (!evd_title_name_may_end((struct evd_text){title.bytes + end, title.size_bytes - end})) continue;
             word.key = evd_name_key(name, scratch);
             const struct evd_glossary_entry *entry = reader(word);
             if (entry != NULL) return (struct evd_title_word){.entry = entry, .name = name};

@@ -66,6 +66,9 @@ struct evd_title_word {
     struct evd_text name;                   /* borrowed from the title */
 };
 
+/** May the name of an outcome end where this rest of a typed title begins? */
+bool evd_title_name_may_end(struct evd_text rest);
+
 /** The longest name that `reader` knows at the start of a title such as "Pain at 6 weeks". Ignores the word's key. */
 struct evd_title_word evd_title_word_of(struct evd_word word, struct evd_text title, evd_word_reader *reader,
                                         struct evd_arena *scratch);

@@ -1,4 +1,4 @@
-/* What a name meant in a record without ids. Last needed by 0.7.0. */
+/* What a name meant in a record without ids. Needed for releases up to 0.7.0. */
 #include "migrations/readers/old_names.h"
 
 static const struct evd_label_span *old_successor(struct evd_word word) {

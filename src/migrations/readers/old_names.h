@@ -1,4 +1,4 @@
-/* What a name meant in a record without ids. Pure. Last needed by 0.7.0. */
+/* What a name meant in a record without ids. Pure. Needed for releases up to 0.7.0. */
 #ifndef MIGRATIONS_READERS_OLD_NAMES_H
 #define MIGRATIONS_READERS_OLD_NAMES_H
 

@@ -3,7 +3,8 @@ import type { Place, Schemas } from '@evidenced/client';
 import type { Quote } from './quote';
 import { NO_TIME, ROW_NAME } from './outcome-table';
 
-export type Question = Schemas['Question'];
+/** `presentNames`: see `withPresentNames`. */
+export type Question = Schemas['Question'] & { presentNames?: Schemas['PresentName'][] };
 export type Value = Schemas['AnswerValue'];
 export type Path = Schemas['PathStep'][];
 export type Answer = Place & { value: Value; notes?: string | null; quotes?: Quote[] | null };
@@ -238,7 +239,7 @@ export class FormTree {
     return this.questions.get(place.question)?.label ?? 'A removed question';
   }
 
-  /** "Overall survival: OS". A study keeps its own name for an outcome when the review renames it. */
+  /** "Overall survival: OS". A study may have a name of its own for a listed outcome. */
   withListedName(name: string, path: Path): string {
     const list = this.inside(path.at(-1)!.question).find(({ measures }) => measures === 'listedOutcome');
     const chosen = list && this.answerAt({ question: list.id, path })?.value;
@@ -280,8 +281,16 @@ export class FormTree {
       .map((answer) => ({ id: elementOf(answer)!, label: String(answer.value) || 'Unnamed' }));
   }
 
+  /** What an outcome is called now, if the answer has a former name of it. */
+  presentName(answer: Answer): string | undefined {
+    const names = this.questions.get(answer.question)?.presentNames;
+    return names?.find((each) => each.value === answer.value && keyOf(each) === keyOf(answer))?.name;
+  }
+
   /** An answer as text. */
   describe(answer: Answer, answers?: Answer[]): string {
+    const present = this.presentName(answer);
+    if (present) return present;
     const question = this.questions.get(answer.question),
       options = question ? this.options(question, answers) : [];
     return [question?.split ? elementOf(answer) : answer.value]

@@ -237,8 +237,8 @@ types:
       outcome: For the row's `outcomePhrase`.
       intervention: For the table's `interventionPhrase`. Absent if nothing is compared.
       comparator: Likewise, for its `comparatorPhrase`.
-  composed_names: {description: "The names in an analysis that begin with an outcome: its title, its chosen results and its `biasResults`."}
-  composed_name: {description: Such a name. It follows a rename of this outcome only., members: {outcome: "Its id is in the definition's `ids`."}}
+  composed_names: {description: "The names in an analysis that begin with an outcome: its title, its chosen results and its `biasResults`.", members: {complete: "No other name follows a rename."}}
+  composed_name: {description: Such a name. It follows a rename of this outcome only., members: {outcome: "Its id is in the definition's `ids`.", unit: "Of a chosen result, if it is the listed one. It follows a correction of that.", afterUnit: "The rest of `name`."}}
   grade_conclusion:
     description: What a rated row concludes. A version stores it, and the changes compare it.
     members:

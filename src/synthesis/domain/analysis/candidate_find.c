@@ -2,6 +2,7 @@
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/analysis/namesakes.h"
 #include "synthesis/domain/analysis/risk.h"

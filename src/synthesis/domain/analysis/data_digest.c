@@ -69,11 +69,19 @@ static void take_arm(struct evd_sha256_running *running, const struct evd_study_
     *arm = NULL;
 }
 
+static void take_outer(struct evd_sha256_running *running, struct evd_group *group) {
+    for (const struct evd_group *outer = group->outer; outer != NULL; outer = outer->outer)
+        evd_sha256_add(running, &outer->term.key, sizeof outer->term.key);
+    group->outer = NULL;
+}
+
 static void add_arm(struct evd_sha256_running *running, const struct evd_form_data *form,
                     const struct evd_study_data *study, struct evd_study_arm arm) {
     take_text(running, &arm.name.name);
     take_text(running, &arm.experiment.term.name);
+    take_outer(running, &arm.experiment);
     take_arm(running, study, &arm.control);
+    take_arm(running, study, &arm.original);
     for (size_t i = 0; i < arm.identity.count; i++) {
         add_text(running, arm.identity.names[i].term.name);
         evd_sha256_add(running, &arm.identity.names[i].since_ms, sizeof(int64_t));
@@ -81,7 +89,6 @@ static void add_arm(struct evd_sha256_running *running, const struct evd_form_da
     }
     add_traits(running, arm.traits, form->moderator_count);
     arm.identity.names = NULL;
-    arm.experiment.outer = NULL;
     arm.traits = NULL;
     ADD(running, arm);
 }
@@ -93,6 +100,7 @@ static void add_appraisal(struct evd_sha256_running *running, const struct evd_f
     add_array(running, row.judgements, form->tools[row.tool].column_count * sizeof *row.judgements);
     for (size_t i = 0; i < row.outcome_count; i++) {
         evd_sha256_add(running, &row.outcomes[i].id, sizeof(evd_uuid));
+        add_text(running, row.outcomes[i].entered);
         add_text(running, row.outcomes[i].rest);
     }
     row.judgements = NULL;
@@ -110,12 +118,12 @@ static void add_result(struct evd_sha256_running *running, const struct evd_form
     evd_sha256_add(running, &study->id, sizeof study->id);
     for (size_t i = 0; i < EVD_COUNT_OF(texts); i++)
         take_text(running, texts[i]);
+    take_outer(running, &result.subgroup);
     take_arm(running, study, &result.arm);
     take_arm(running, study, &result.comparator);
     add_array(running, result.convertible, sizeof *result.convertible);
     add_traits(running, result.traits, form->moderator_count);
     result.convertible = NULL;
-    result.subgroup.outer = NULL;
     result.traits = NULL;
     ADD(running, result); /* `estimate_flag` points to a constant */
 }

@@ -3,6 +3,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/domain/results/vocabulary.h"
 #include "vocabulary.inc"
 

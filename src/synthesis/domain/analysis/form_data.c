@@ -8,8 +8,10 @@
 #include "evidenced/synthesis/domain/analysis/sorted_names.h"
 #include "evidenced/synthesis/domain/analysis/study_summary.h"
 #include "evidenced/synthesis/domain/identity/printed.h"
+#include "evidenced/synthesis/domain/imported/names.h"
 #include "evidenced/synthesis/domain/results/effect_measure.h"
 #include "evidenced/synthesis/domain/results/printed_result.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/domain/analysis/form_questions.h"
 #include "synthesis/domain/analysis/namesakes.h"
 #include "synthesis/domain/analysis/risk.h"
@@ -33,6 +35,7 @@ struct copying {
     size_t found_count;
     struct evd_study_data *study;
     struct evd_study_arm **arm_of; /* by element; NULL for one that is no arm */
+    bool has_whole_names;          /* as its gold */
     struct evd_arena *arena, *scratch;
 };
 
@@ -45,8 +48,9 @@ static struct evd_term copy_name(const struct copying *copying, struct evd_text 
     return copy_term(copying, evd_term_of(name, copying->scratch));
 }
 
-static struct evd_group copy_group(const struct copying *copying, struct evd_text name) {
-    return evd_group_of(copy_name(copying, name), copying->arena, copying->scratch);
+static struct evd_group copy_group(const struct copying *copying, struct evd_texts names) {
+    const struct evd_group group = evd_group_of(names, copying->arena, copying->scratch);
+    return copying->has_whole_names ? group : evd_old_group_of(group.term, copying->arena, copying->scratch);
 }
 
 static void add_traits(const struct copying *copying, const struct evd_element *element, struct evd_trait *traits) {
@@ -84,11 +88,13 @@ static bool is_experiment(const struct evd_element *element) {
     return element->question->measure == EVD_NONE_OF_measure;
 }
 
-static struct evd_text experiment_of(const struct evd_element *arm, struct evd_arena *arena) {
-    struct evd_text name = EVD_TEXT("");
-    for (const struct evd_element *above = arm->parent; above->parent != NULL; above = above->parent)
-        if (is_experiment(above)) name = evd_names_join(above->name, ", ", name, arena);
-    return name;
+/* The experiments that enclose the element, outermost first. */
+static struct evd_texts experiments_around(const struct evd_element *element, struct evd_arena *arena) {
+    const struct evd_element *above = element->parent;
+    if (above->parent == NULL) return (struct evd_texts){0};
+    struct evd_texts names = experiments_around(above, arena);
+    if (is_experiment(above) && above->name.size_bytes > 0) *EVD_LIST_APPEND(arena, names) = above->name;
+    return names;
 }
 
 static struct evd_study_arm *arm_of(const struct copying *copying, const struct evd_element *element) {
@@ -116,7 +122,7 @@ static void copy_arms(struct copying *copying) {
         if (arm == NULL) continue;
         arm->name = copy_name(copying, element->name);
         arm->identity = evd_arm_identity_of(elements, element, copying->arena, copying->scratch);
-        arm->experiment = copy_group(copying, experiment_of(element, copying->scratch));
+        arm->experiment = copy_group(copying, experiments_around(element, copying->scratch));
         arm->list = (size_t)(element->parent - elements->items);
         if (copying->form->has_arm_moderators) arm->traits = traits_of(copying, element);
         if (evd_element_measured(element, EVD_MEASURE_CONTROL, EVD_ANSWER_BOOLEAN, &value) == 1)
@@ -124,6 +130,14 @@ static void copy_arms(struct copying *copying) {
         if (evd_element_measured(element, EVD_MEASURE_CONTROL, EVD_ANSWER_TEXTS, &value) == 1)
             arm->control = referenced_arm(copying, value);
     }
+}
+
+/* RevMan's import gives a trial's further rows copies of its arms. */
+static void find_originals(const struct copying *copying) {
+    const struct evd_study_data *study = copying->study;
+    for (struct evd_study_arm *arm = study->arms; arm < study->arms + study->arm_count; arm++)
+        for (const struct evd_study_arm *other = study->arms; other < study->arms + study->arm_count; other++)
+            if (evd_imported_name_is_copy(arm->name.name, other->name.name, copying->scratch)) arm->original = other;
 }
 
 /* The study's only control, or its only other arm. If there is no such one, an arm for the lead to sort. */
@@ -293,12 +307,32 @@ static void copy_descriptions(const struct copying *copying, const struct evd_fo
     if (copying->form->has_result_moderators) result->traits = traits_of(copying, found->element);
 }
 
+/* A sheet's result without arms states its experiment, and its import calls all of that experiment by this name. */
+static void place_in_experiment(const struct copying *copying, struct evd_text experiment, struct evd_group *group) {
+    const struct evd_group whole = {.term =
+                                        copy_name(copying, evd_imported_experiment_name(experiment, copying->scratch))};
+    if (!evd_terms_equal(whole.term, group->term)) group->outer = evd_arena_copy(copying->arena, &whole, sizeof whole);
+}
+
+/* The arm of a result that needs no control is its innermost subgroup. */
+static struct evd_group subgroup_of(const struct copying *copying, const struct evd_found_result *found) {
+    const struct evd_result *result = &found->result;
+    const struct evd_text experiment = result->reported->values[EVD_MEASURE_EXPERIMENT];
+    struct evd_texts names = found->subgroups;
+    if (result->type > EVD_RESULT_ESTIMATE && result->subject.arm.size_bytes > 0)
+        EVD_LIST_PUT(copying->scratch, names, NULL, &result->subject.arm);
+    struct evd_group group = copy_group(copying, names);
+    if (copying->has_whole_names && names.count == 1 && experiment.size_bytes > 0 &&
+        result->subject.arm.size_bytes == 0)
+        place_in_experiment(copying, experiment, &group);
+    return group;
+}
+
 static struct evd_study_result copy_result(const struct copying *copying, const struct evd_found_result *found) {
     const struct evd_result *from = &found->result;
     const struct evd_text *values = from->reported->values;
     struct evd_arena *scratch = copying->scratch;
     bool is_estimate = from->type == EVD_RESULT_ESTIMATE;
-    struct evd_text group = from->type > EVD_RESULT_ESTIMATE ? from->subject.arm : EVD_TEXT("");
     const struct evd_meta_measure_info *estimated = evd_result_estimated_measure(from);
     struct evd_study_result result = {
         .type = from->type,
@@ -307,7 +341,7 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
         .arm = arm_of(copying, found->arm),
         .outcome = copy_term(copying, outcome_of(copying, &from->subject)),
         .time = copy_term(copying, evd_term_of_time(from->subject.time, scratch)),
-        .subgroup = copy_group(copying, evd_names_join(from->subject.subgroup, ", ", group, scratch)),
+        .subgroup = subgroup_of(copying, found),
         .unit = copy_name(copying, values[EVD_MEASURE_SCALE]),
         .estimate_type = estimated == NULL ? 0 : (int)estimated->stored,
         .estimate_flag = estimated == NULL ? NULL : estimated->flag,
@@ -474,6 +508,7 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
                               .form = find_or_add_form(data, form),
                               .elements = &study->elements,
                               .study = copy,
+                              .has_whole_names = study->gold != NULL && study->gold->has_whole_names,
                               .arena = arena,
                               .scratch = scratch};
     copy->id = study->labelled->id;
@@ -491,6 +526,7 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
     }
     if (copy->reason == EVD_NOT_OMITTED && copying.form->has_results) {
         copy_arms(&copying);
+        if (copy->is_imported && study->study->origin->has_analyses) find_originals(&copying);
         copy_results(&copying);
         copy->traits = traits_of(&copying, &study->elements.items[0]);
     }

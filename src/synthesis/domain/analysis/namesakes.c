@@ -1,5 +1,7 @@
 #include "synthesis/domain/analysis/namesakes.h"
 
+#include "evidenced/synthesis/migrations/readers/composed.h"
+
 evd_uuid evd_namesake_key(const struct evd_glossary *glossary, struct evd_term name, struct evd_arena *scratch) {
     const struct evd_text title = evd_imported_title_of(evd_glossary_find(glossary, name.key), name.name);
     const evd_uuid key = evd_term_of(title, scratch).key;

@@ -3,6 +3,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/list.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/domain/selection/samples.h"
 
 #include <assert.h>
@@ -108,14 +109,18 @@ static const struct evd_meta_value *moderators_of(const struct evd_analysis_rows
 
 /* Rows. */
 
+static const struct evd_text *shown_name(const struct evd_study_arm *arm) {
+    return arm->original == NULL ? &arm->name.name : &arm->original->name.name;
+}
+
 /* An estimate has both of its arms, in either order. */
 static void add_arms(struct evd_pooled_row *detail, const struct evd_candidate *candidate, struct evd_arena *arena) {
     for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next) {
         const struct evd_study_result *result = each->result;
         assert(each->side < EVD_SIDE_NEITHER);
-        if (result->arm != NULL) EVD_LIST_PUT(arena, detail->arms[each->side], NULL, &result->arm->name.name);
+        if (result->arm != NULL) EVD_LIST_PUT(arena, detail->arms[each->side], NULL, shown_name(result->arm));
         if (result->comparator != NULL)
-            EVD_LIST_PUT(arena, detail->arms[1 - each->side], NULL, &result->comparator->name.name);
+            EVD_LIST_PUT(arena, detail->arms[1 - each->side], NULL, shown_name(result->comparator));
     }
 }
 

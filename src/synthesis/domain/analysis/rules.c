@@ -3,6 +3,7 @@
 #include "domain/forms/answer_bound.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/results/physical_unit.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/domain/analysis/direction.h"
 #include "synthesis/domain/analysis/namesakes.h"
 #include "synthesis/domain/results/vocabulary.h"

@@ -1,5 +1,6 @@
 /* The means and spreads that a candidate's members lack. A study's own numbers come before those of other studies. */
 #include "evidenced/domain/overview/checklist.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/domain/conversion/candidates.h"
 #include "synthesis/domain/conversion/donors.h"
 

@@ -5,7 +5,7 @@
 #include "evidenced/base/printable.h"
 #include "evidenced/domain/fold.h"
 #include "evidenced/domain/forms/answer.h"
-#include "evidenced/synthesis/domain/identity/gold.h"
+#include "evidenced/synthesis/domain/imported/names.h"
 #include "evidenced/synthesis/domain/results/characteristics.h"
 #include "evidenced/synthesis/domain/wording/name_list.h"
 
@@ -215,7 +215,11 @@ static void name_copied_arms(const struct evd_counted_axis *axis, const struct e
         return;
     for (struct evd_count_value *each = values.items; each < values.items + values.count; each++) {
         const struct evd_annotation_revision *answer = each->answer;
-        *each = value_of_text(evd_arm_name_of_copy(answer->value.text), arena);
+        struct evd_text name = answer->value.text;
+        for (size_t i = 0; i < values.count; i++)
+            if (evd_imported_name_is_copy(answer->value.text, values.items[i].answer->value.text, arena))
+                name = values.items[i].answer->value.text;
+        *each = value_of_text(name, arena);
         each->answer = answer;
     }
 }

@@ -3,6 +3,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/migrations/readers/old_ids.h"
 
 evd_uuid evd_subgroups_scope(const struct evd_analysis_definition *definition, const struct evd_glossary *glossary) {
@@ -77,12 +78,19 @@ static void label_subgroups(struct evd_analysis_definition *to, struct evd_words
 /* Composed names. */
 
 /* Notes the parts of one, and returns it. */
-static struct evd_text composed(struct evd_analysis_definition *to, struct evd_title title, size_t most_bytes) {
-    title.text = evd_text_cut(title.text, most_bytes);
-    if (title.outcome.size_bytes > 0 && to->composed->names.count < EVD_LIMIT_ARM_NAMES)
-        to->composed->names.items[to->composed->names.count++] =
-            (struct evd_composed_name){.name = title.text, .outcome = title.outcome};
-    return title.text;
+static struct evd_text composed(struct evd_analysis_definition *to, struct evd_composed_name parts, size_t most_bytes) {
+    if (parts.name.size_bytes > most_bytes)
+        parts = (struct evd_composed_name){.name = evd_text_cut(parts.name, most_bytes), .outcome = parts.outcome};
+    if (parts.outcome.size_bytes == 0) return parts.name;
+    if (to->composed->names.count < EVD_LIMIT_ARM_NAMES)
+        to->composed->names.items[to->composed->names.count++] = parts;
+    else
+        to->composed->is_complete = false;
+    return parts.name;
+}
+
+static struct evd_composed_name parts_of(struct evd_title title) {
+    return (struct evd_composed_name){.name = title.text, .outcome = title.outcome};
 }
 
 /* It changes only with one of the analysis's own outcomes. People may title it with a former name on purpose. */
@@ -96,26 +104,38 @@ static struct evd_title relabel_name(struct evd_words *words, const struct evd_a
     return evd_text_equal(title.text, from->name) ? title : ((struct evd_title){.text = from->name});
 }
 
-/* The label of a result has its outcome first, and its unit as one or several of the parts after that. */
-static struct evd_title relabel_result(struct evd_words *words, const struct evd_analysis_definition *of,
-                                       struct evd_text label, int64_t units_ms) {
-    struct evd_title title = evd_words_relabel_title(words, of, label, EVD_COMPOSED_RESULT);
-    if (title.entry == NULL || title.entry->first_unit == title.entry->last_unit) return title;
-    label = title.text;
-    for (size_t start = title.outcome.size_bytes; start < label.size_bytes; start++)
-        for (size_t end = label.size_bytes;
-             evd_rest_ends_part(evd_text_after(label, start), EVD_COMPOSED_RESULT, of->times) && end > start + 2;
-             end--) {
-            const struct evd_text part = {label.bytes + start + 2, end - start - 2}, rest = evd_text_after(label, end);
-            if (rest.size_bytes > 0 && !evd_rest_ends_part(rest, EVD_COMPOSED_RESULT, of->times)) continue;
-            const struct evd_text unit =
-                evd_entry_corrected_unit(title.entry, part, words->at_ms, units_ms, words->arena);
-            if (unit.bytes == part.bytes) continue;
-            title.text = evd_names_join(evd_names_join((struct evd_text){label.bytes, start}, ", ", unit, words->arena),
-                                        "", rest, words->arena);
-            return title;
-        }
-    return title;
+/* `result` is relabelled, and still ends in the unit and the rest that `stored` has. */
+static void correct_unit(struct evd_composed_name *result, const struct evd_composed_name *stored, struct evd_text unit,
+                         struct evd_arena *arena) {
+    const size_t end_bytes = stored->unit.size_bytes + stored->after_unit.size_bytes;
+    const struct evd_text start = {result->name.bytes, result->name.size_bytes - end_bytes};
+    result->name = evd_names_join(evd_names_join(start, "", unit, arena), "", stored->after_unit, arena);
+    if (result->name.size_bytes < start.size_bytes + unit.size_bytes + stored->after_unit.size_bytes) return;
+    result->unit = unit;
+    result->after_unit = stored->after_unit;
+}
+
+/* The label of a result has its outcome first, and its unit somewhere after that. */
+static struct evd_composed_name relabel_result(struct evd_words *words, const struct evd_analysis_definition *of,
+                                               struct evd_text label, int64_t units_ms) {
+    const struct evd_title title = evd_words_relabel_title(words, of, label, EVD_COMPOSED_RESULT);
+    struct evd_composed_name result = parts_of(title);
+    if (title.entry == NULL) return result;
+    if (words->at_ms == EVD_REQUESTED) {
+        evd_composed_name_find_unit(&result, evd_glossary_unit(title.entry), words->arena);
+    } else if (!evd_words_are_parted(words)) {
+        result.name = evd_old_result_with_corrected_unit(&result, title.entry, words->at_ms, units_ms, words->arena);
+    } else {
+        const struct evd_composed_name *stored = EVD_LIST_FIND(words->composed->names, name, label);
+        const bool is_whole =
+            title.text.size_bytes + stored->outcome.size_bytes == label.size_bytes + title.outcome.size_bytes;
+        if (stored->unit.size_bytes > 0 && is_whole &&
+            stored->unit.size_bytes + stored->after_unit.size_bytes <= title.text.size_bytes)
+            correct_unit(&result, stored,
+                         evd_entry_corrected_unit(title.entry, stored->unit, words->at_ms, units_ms, words->arena),
+                         words->arena);
+    }
+    return result;
 }
 
 static void label_choice(struct evd_analysis_choice *choice, struct evd_words *words,
@@ -146,10 +166,11 @@ struct evd_analysis_definition *evd_definition_labelled(const struct evd_analysi
         most += to->choices.items[i].results.count;
     to->composed = EVD_NEW(words->arena, struct evd_composed_names);
     to->composed->names.items = EVD_NEW_ARRAY(words->arena, struct evd_composed_name, most);
-    to->name = composed(to, relabel_name(words, from, to), EVD_LIMIT_NAME_BYTES);
+    to->composed->is_complete = words->at_ms == EVD_REQUESTED || evd_words_are_parted(words);
+    to->name = composed(to, parts_of(relabel_name(words, from, to)), EVD_LIMIT_NAME_BYTES);
     EVD_COPY_LIST(words->arena, to->bias_results);
     for (struct evd_text *each = to->bias_results.items; each < to->bias_results.items + to->bias_results.count; each++)
-        *each = composed(to, evd_words_relabel_title(words, to, *each, EVD_COMPOSED_JUDGEMENT),
+        *each = composed(to, parts_of(evd_words_relabel_title(words, to, *each, EVD_COMPOSED_JUDGEMENT)),
                          EVD_LIMIT_RESULT_NAME_BYTES);
     EVD_COPY_LIST(words->arena, to->choices);
     for (size_t i = 0; i < to->choices.count; i++)

@@ -6,8 +6,8 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
-#include "evidenced/synthesis/domain/identity/composed.h"
 #include "migrations/readers/old_names.h"
+#include "synthesis/domain/identity/typed_titles.h"
 #include "synthesis/domain/results/reported.h"
 
 static bool is_outcome(const struct evd_glossary_entry *entry) {
@@ -126,7 +126,10 @@ static void add_judged(const struct identifying *run, struct evd_element_identit
     const size_t end = start + word.name.size_bytes;
     if (end > title.size_bytes) return;
     const struct evd_judged_outcome judged = {
-        .form = word.entry->form, .id = word.entry->id, .rest = {title.bytes + end, title.size_bytes - end}};
+        .form = word.entry->form,
+        .id = word.entry->id,
+        .entered = {title.bytes + start, run->study->has_whole_names ? end - start : 0},
+        .rest = {title.bytes + end, title.size_bytes - end}};
     if (evd_judged_rest_is_time(judged.rest) &&
         (identity->title.size_bytes == 0 || evd_uuid_equal(judged.form, run->form))) {
         const struct evd_text name =

@@ -3,6 +3,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/migrations/readers/old_ids.h"
 
 enum { EXPECTED_WORDS = 8 };
@@ -119,30 +120,67 @@ static bool is_among(struct evd_texts labels, struct evd_text label, struct evd_
     return false;
 }
 
-struct evd_title evd_words_relabel_title(struct evd_words *words, const struct evd_analysis_definition *of,
-                                         struct evd_text title, enum evd_composed_kind kind) {
-    const evd_uuid scope = evd_outcome_scope(of->form);
-    const struct evd_composed_name *known =
-        words->composed == NULL ? NULL : EVD_LIST_FIND(words->composed->names, name, title);
+bool evd_words_are_parted(const struct evd_words *words) {
+    return words->at_ms != EVD_REQUESTED && words->composed != NULL && words->composed->is_complete;
+}
+
+/* The search for the outcome that begins one composed name. */
+struct title_search {
+    struct evd_words *words;
+    const struct evd_analysis_definition *of;
+    struct evd_text title;
+    enum evd_composed_kind kind;
+    const struct evd_composed_name *known; /* NULL: the title has not been taken apart before */
+    bool is_own_only;                      /* only the analysis's outcomes count */
+};
+
+static bool may_be_outcome(const struct title_search *search, struct evd_text name, struct evd_text rest) {
+    if (search->known != NULL) return evd_text_equal(name, search->known->outcome);
+    if (search->kind == EVD_COMPOSED_JUDGEMENT && search->words->at_ms != EVD_REQUESTED)
+        return evd_old_rest_ends_judged_outcome(rest);
+    return evd_rest_ends_part(rest, search->kind, search->of->times);
+}
+
+static struct evd_title relabel_longest(const struct title_search *search) {
+    struct evd_words *words = search->words;
+    const struct evd_text title = search->title;
+    const evd_uuid form = search->of->form, scope = evd_outcome_scope(form);
     const size_t starts[] = {0, evd_title_number_bytes(title)};
     for (size_t i = 0; i < (starts[1] == 0 ? 1U : 2U); i++)
         for (size_t end = title.size_bytes; end > starts[i]; end--) {
-            const struct evd_text name = {title.bytes + starts[i], end - starts[i]},
-                                  rest = {title.bytes + end, title.size_bytes - end};
-            if (known != NULL ? !evd_text_equal(name, known->outcome) : !evd_rest_ends_part(rest, kind, of->times))
-                continue;
+            const struct evd_text name = {title.bytes + starts[i], end - starts[i]}, rest = evd_text_after(title, end);
+            if (!may_be_outcome(search, name, rest)) continue;
             const evd_uuid key = evd_name_key(name, words->arena);
             const bool is_typed = has(&words->typed, key) || has(words->kept, key),
                        is_stated =
                            words->is_old || words->at_ms == EVD_REQUESTED || is_typed || has(&words->known, key);
             const struct evd_glossary_entry *entry = is_stated ? evd_words_find(words, scope, name, true) : NULL;
             if (entry == NULL && !is_typed) continue;
-            const struct evd_text number = {title.bytes, starts[i]},
-                                  label = label_of(words, of->form, scope, name, entry);
-            if (kind == EVD_COMPOSED_TITLE && !is_among(of->outcomes, label, words->arena)) continue;
+            const struct evd_text number = {title.bytes, starts[i]}, label = label_of(words, form, scope, name, entry);
+            if (search->is_own_only && !is_among(search->of->outcomes, label, words->arena)) continue;
+            /* It must follow a rename exactly when the judgement's own title does. */
+            if (search->kind == EVD_COMPOSED_JUDGEMENT && search->known == NULL && !evd_judged_rest_is_time(rest))
+                return (struct evd_title){.text = title};
             evd_words_add(words, label, entry);
             return (struct evd_title){
                 evd_names_join(evd_names_join(number, "", label, words->arena), "", rest, words->arena), label, entry};
         }
     return (struct evd_title){.text = title};
+}
+
+struct evd_title evd_words_relabel_title(struct evd_words *words, const struct evd_analysis_definition *of,
+                                         struct evd_text title, enum evd_composed_kind kind) {
+    struct title_search search = {
+        .words = words,
+        .of = of,
+        .title = title,
+        .kind = kind,
+        .known = words->composed == NULL ? NULL : EVD_LIST_FIND(words->composed->names, name, title)};
+    if (search.known == NULL && evd_words_are_parted(words)) return (struct evd_title){.text = title};
+    /* "Pain, 6 weeks, means" is a result of the analysis's "Pain", even if the form also lists "Pain, 6 weeks". */
+    search.is_own_only = kind == EVD_COMPOSED_TITLE || (kind == EVD_COMPOSED_RESULT && words->at_ms == EVD_REQUESTED);
+    const struct evd_title found = relabel_longest(&search);
+    if (found.outcome.size_bytes > 0 || kind == EVD_COMPOSED_TITLE || !search.is_own_only) return found;
+    search.is_own_only = false;
+    return relabel_longest(&search);
 }

@@ -4,8 +4,8 @@
 
 #include "domain/identity/name_history.h"
 #include "evidenced/base/buffer.h"
-#include "evidenced/synthesis/domain/identity/composed.h"
 #include "evidenced/synthesis/domain/identity/plan.h"
+#include "synthesis/domain/identity/typed_titles.h"
 
 struct evd_words {
     const struct evd_glossary *glossary;
@@ -44,6 +44,9 @@ void evd_words_add(struct evd_words *words, struct evd_text label, const struct 
 
 /** All three, for a name in a scope of the form. */
 struct evd_text evd_words_relabel(struct evd_words *words, evd_uuid form, evd_uuid scope, struct evd_text name);
+
+/** Is it a stored analysis that has the parts of all its composed names, so that none is taken apart again? */
+bool evd_words_are_parted(const struct evd_words *words);
 
 struct evd_title {
     struct evd_text text, outcome;          /* the second is empty if it has none */

@@ -17,6 +17,7 @@
 #include "evidenced/synthesis/domain/wording/lists.h"
 #include "evidenced/synthesis/domain/wording/name_list.h"
 #include "evidenced/synthesis/domain/wording/names.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -148,7 +149,7 @@ static const char *side_of(const struct evd_meta_report *report, bool is_control
         struct evd_text *sorted = evd_arena_copy(arena, own.items, own.count * sizeof *sorted);
         evd_texts_sort((struct evd_texts){sorted, own.count});
         for (size_t at = 0; at < own.count; at++)
-            evd_name_list_add_arm(&arms, is_of_family(sorted[at], name) ? evd_text_from(name) : sorted[at], arena);
+            evd_name_list_add(&arms, is_of_family(sorted[at], name) ? evd_text_from(name) : sorted[at], arena);
     }
     const char *listed = evd_name_list_text(&arms, arena);
     if (arms.count == 0 || evd_text_equal_ignoring_case(evd_text_from(listed), evd_text_from(name))) return name;

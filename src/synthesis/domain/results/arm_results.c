@@ -7,6 +7,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/forms/measure.h"
 #include "evidenced/domain/forms/result_name.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
 #include "synthesis/domain/results/descriptions.h"
 #include "synthesis/domain/results/reported.h"
@@ -92,6 +93,7 @@ struct search {
 struct context {
     const struct evd_element *holder, *arm; /* the holder is the arm, or refers to it */
     struct evd_buffer outcome, time, subgroup, key;
+    struct evd_texts subgroups;
     evd_uuid outcome_id;
     bool asks_outcome;
 };
@@ -111,6 +113,7 @@ static void add_name(const struct search *search, struct context *context, enum 
                                                              : &context->subgroup;
     name = evd_text_trim(name);
     evd_buffer_add_item(part, ", ", name);
+    if (part == &context->subgroup) *EVD_LIST_APPEND(search->arena, context->subgroups) = name;
     add_to_key(search, context, measure, name);
 }
 
@@ -283,7 +286,8 @@ static void add_element(struct search *search, const struct evd_element *element
                                      .result.reported = reported,
                                      .element = element,
                                      .arm = context.arm,
-                                     .key = evd_buffer_text(&context.key)};
+                                     .key = evd_buffer_text(&context.key),
+                                     .subgroups = context.subgroups};
     if (context.asks_outcome && context.outcome.size_bytes == 0) model.reason = EVD_OMITTED_NO_OUTCOME;
     size_t before = search->count;
     bool has_table = false; /* the four diagnostic counts are one result */

@@ -9,6 +9,7 @@ struct evd_found_result {
     const struct evd_element *element; /* that holds its numbers */
     const struct evd_element *arm;     /* NULL with a reason, or if it needs no control */
     struct evd_text key;               /* equal for the same outcome, time and subgroup */
+    struct evd_texts subgroups;        /* the names that its subject's subgroup joins, outermost first */
     size_t order;
     enum evd_omission_reason reason;
     bool is_sought; /* another arm's result looked for it as its control */

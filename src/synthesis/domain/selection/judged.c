@@ -31,8 +31,10 @@ void evd_appraised_result_locate(struct evd_appraised_result *row, const struct 
     row->is_doubtful = identity->is_doubtful;
     row->outcome_count = identity->judged.count;
     row->outcomes = evd_arena_copy(arena, identity->judged.items, row->outcome_count * sizeof *row->outcomes);
-    for (struct evd_judged_outcome *each = row->outcomes; each < row->outcomes + row->outcome_count; each++)
+    for (struct evd_judged_outcome *each = row->outcomes; each < row->outcomes + row->outcome_count; each++) {
         each->rest = evd_text_print(arena, EVD_TEXT_FMT EVD_TEXT_FMT, EVD_TEXT_ARG(each->rest), EVD_TEXT_ARG(inner));
+        if (each->entered.size_bytes > 0) each->entered = evd_text_copy(arena, each->entered);
+    }
 }
 
 /* A form that was in no stage when the name was typed gave it no id. A label that has never changed needs none. */
@@ -57,9 +59,15 @@ bool evd_judged_subject_next(const struct evd_analysis_rules *rules, const struc
         ++*at;
     if (*at == row->subjects.count) return false;
     *ret_subject = row->subjects.items[(*at)++];
-    if (known != NULL && ret_subject->outcome.name.size_bytes == known_bytes)
+    struct evd_text name = ret_subject->outcome.name;
+    if (known != NULL && name.size_bytes == known_bytes) {
         ret_subject->outcome.key = known->id;
-    else
-        ret_subject->outcome = typed_outcome(rules, ret_subject->outcome.name);
+        return true;
+    }
+    /* The typed outcome "Pain at rest" keeps its judgement when the listed "Pain" is renamed. */
+    if (known != NULL && known->entered.size_bytes > 0)
+        name = evd_names_join(known->entered, "",
+                              (struct evd_text){name.bytes + known_bytes, name.size_bytes - known_bytes}, rules->arena);
+    ret_subject->outcome = typed_outcome(rules, name);
     return true;
 }

@@ -3,6 +3,7 @@
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/wording/names.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/domain/analysis/risk.h"
 #include "synthesis/domain/selection/judged.h"
 

@@ -7,6 +7,7 @@
 #include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/domain/grade/conclusion.h"
 #include "evidenced/synthesis/domain/identity/printed.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/domain/selection/restrictions.h"
 
 #include <assert.h>

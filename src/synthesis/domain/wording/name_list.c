@@ -1,7 +1,6 @@
 #include "evidenced/synthesis/domain/wording/name_list.h"
 
 #include "evidenced/synthesis/domain/analysis/plan.h"
-#include "evidenced/synthesis/domain/identity/gold.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 
 enum { MOST_NAMES = 12 };
@@ -24,10 +23,6 @@ struct evd_text evd_arm_family(struct evd_text name) {
         name.size_bytes = --at;
     }
     return name;
-}
-
-void evd_name_list_add_arm(struct evd_name_list *names, struct evd_text name, struct evd_arena *arena) {
-    evd_name_list_add(names, evd_arm_name_of_copy(name), arena);
 }
 
 const char *evd_name_list_text(const struct evd_name_list *names, struct evd_arena *arena) {

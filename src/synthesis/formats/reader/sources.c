@@ -4,6 +4,7 @@
 #include "evidenced/synthesis/domain/manuscript/page_notices.h"
 #include "evidenced/synthesis/domain/versions/totals.h"
 #include "evidenced/synthesis/domain/wording/numbers.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/formats/reader/writer.h"
 
 static void write_reports(const struct evd_page_writer *writer, evd_uuid study) {

@@ -2,6 +2,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/analysis/meta.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
+#include "evidenced/synthesis/domain/imported/names.h"
 #include "evidenced/synthesis/domain/results/effect_measure.h"
 #include "synthesis/formats/revman/revman.h"
 
@@ -218,8 +219,8 @@ static struct evd_revman_pair arms_of(struct conversion *conversion, struct evd_
     const size_t number = ++study->pair_count + 1;
     treated.intervention = treated.name;
     control.intervention = control.name;
-    treated.name = evd_text_print(builder->arena, EVD_TEXT_FMT " #%zu", EVD_TEXT_ARG(treated.name), number);
-    control.name = evd_text_print(builder->arena, EVD_TEXT_FMT " #%zu", EVD_TEXT_ARG(control.name), number);
+    treated.name = evd_imported_copy_name(treated.name, number, builder->arena);
+    control.name = evd_imported_copy_name(control.name, number, builder->arena);
     pair = EVD_NEW(builder->arena, struct evd_revman_pair);
     pair->comparator = treated.control = add_arm(builder, study, control);
     pair->intervention = add_arm(builder, study, treated);

@@ -1,4 +1,4 @@
-/* Ids for the names in plans and tables that store none. Last needed by 0.7.0. */
+/* Ids for the names in plans and tables that store none. Needed for releases up to 0.7.0. */
 #include "synthesis/migrations/readers/old_ids.h"
 
 #include "evidenced/records/list.h"

@@ -1,4 +1,4 @@
-/* Ids for the names in plans and tables that store none. Pure. Last needed by 0.7.0. */
+/* Ids for the names in plans and tables that store none. Pure. Needed for releases up to 0.7.0. */
 #ifndef SYNTHESIS_MIGRATIONS_READERS_OLD_IDS_H
 #define SYNTHESIS_MIGRATIONS_READERS_OLD_IDS_H
 

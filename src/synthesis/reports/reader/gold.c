@@ -158,7 +158,8 @@ static void identify(const struct reading *reading, size_t at) {
                                         .study = study->labelled->id,
                                         .instances = map->instances.items,
                                         .count = map->instances.count,
-                                        .is_old = !study->gold->has_instances};
+                                        .is_old = !study->gold->has_instances,
+                                        .has_whole_names = study->gold->has_whole_names};
     if (naming->is_old) {
         struct evd_lineage lineage = evd_old_lineage_read(reading->call, study->gold, &reading->answers[at],
                                                           form->definition, needs_reviewers(reading, study->gold));

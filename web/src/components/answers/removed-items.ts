@@ -1,4 +1,6 @@
+import type { Schemas } from '@evidenced/client';
 import type { ProjectApi } from '../../api/project-api';
+import { withPresentNames } from '../../rules/present-names';
 import { FormTree, lacksOutcome, type Answer, type Question } from '../../rules/tree';
 
 type Version = { form: string; formVersion: number; questions: Question[] };
@@ -35,11 +37,12 @@ export async function withRemovedItems(
   return [...known.values()];
 }
 
-type Saved = { formVersion?: number | null; answers: Answer[] };
+type Saved = { formVersion?: number | null; answers: Answer[]; presentNames?: Schemas['PresentName'][] };
 
 /** For reading final answers or a reviewer's. They outlive their question or outcome, which the tree then has too. */
-export async function savedTree(api: ProjectApi, form: string, { formVersion, answers }: Saved): Promise<FormTree> {
+export async function savedTree(api: ProjectApi, form: string, saved: Saved): Promise<FormTree> {
+  const { formVersion, answers, presentNames } = saved;
   const version = { form, formVersion: formVersion!, questions: await api.questions(form, formVersion!) };
   const questions = await withRemovedItems(api, version, answers, (label) => `${label} (removed from the form)`);
-  return new FormTree(questions, answers);
+  return new FormTree(withPresentNames(questions, presentNames), answers);
 }

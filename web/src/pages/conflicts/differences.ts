@@ -430,7 +430,8 @@ export class Differences {
   #outcomeOf({ path = [] }: Row, tree = this.#all): string {
     const depth = path.findIndex(({ question }) => this.#measureOf(question) === 'outcome');
     const at = path.slice(0, depth < 0 ? undefined : depth + 1);
-    const name = String((at[0] && tree.answerAt({ question: at.at(-1)!.question, path: at }))?.value ?? '');
+    const instance = at[0] && tree.answerAt({ question: at.at(-1)!.question, path: at });
+    const name = instance ? tree.describe(instance) : '';
     return name && tree.withListedName(name, at);
   }
 

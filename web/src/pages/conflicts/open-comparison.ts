@@ -7,6 +7,7 @@ import { readFinalAnswers } from '../../components/answers/final-answer-tree';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
 import { hasImportedAnswers } from '../../components/study/imported-answers';
 import { additionsBetween, withPublishedOutcomes } from '../../rules/additions';
+import { withPresentNames } from '../../rules/present-names';
 import { ResolutionDraft, storedName } from './resolution-draft';
 
 export const TASK = '/studies/{study}/forms/{form}/task';
@@ -43,7 +44,7 @@ async function readForm(api: ProjectApi, ids: { study: string; form: string }, v
       ? await api.questions(form, gold.soughtFormVersion ?? gold.formVersion)
       : undefined;
   return {
-    questions: withPublishedOutcomes(compared, published),
+    questions: withPresentNames(withPublishedOutcomes(compared, published), view.presentNames),
     additions: earlier && additionsBetween(earlier, compared),
     final: earlier ? await readFinalAnswers(api, ids.study, form) : null,
   };

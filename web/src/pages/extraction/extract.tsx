@@ -30,6 +30,7 @@ import { AnswerSource } from './answer-source';
 import { ChangedElsewhere, ConflictCopies, DraftWarnings, UNTIL_SENT, LeftoverAnswers } from './recovery';
 import { tracked } from '../../api/commands';
 import { forgetUnfinished, listedIfCutOff } from '../../api/unfinished';
+import { withPresentNames } from '../../rules/present-names';
 import { additionsBetween, hasAdditions, requiringOnly } from '../../rules/additions';
 import { words } from '../../rules/format';
 import { contentOf, keyOf, type Answer } from '../../rules/tree';
@@ -75,7 +76,8 @@ async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSigna
     ? await additionsAfter(session.soughtFormVersion ?? session.formVersion!)
     : inherited;
   const owesAdditions = Boolean(session?.needsAdditions || (succession && session?.state !== 'completed'));
-  const questions = inherited ? requiringOnly(published, inherited) : published;
+  const asked = inherited ? requiringOnly(published, inherited) : published;
+  const questions = withPresentNames(asked, session?.presentNames);
   const saved = session?.answers ?? [];
   const prerequisites = saved.length === 0 ? (succession?.answers ?? []) : [];
   const wording = await withRemovedItems(api, { form: ids.form, formVersion, questions }, saved);

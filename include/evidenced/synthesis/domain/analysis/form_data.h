@@ -33,8 +33,9 @@ struct evd_study_arm {
     struct evd_term name;
     struct evd_arm_identity identity;
     struct evd_group experiment;
-    size_t list;                         /* only arms of one list are compared */
-    const struct evd_study_arm *control; /* the one that it names, or NULL */
+    size_t list;                          /* only arms of one list are compared */
+    const struct evd_study_arm *control;  /* the one that it names, or NULL */
+    const struct evd_study_arm *original; /* that RevMan's import made it a copy of, or NULL */
     bool is_control;
     struct evd_trait *traits; /* its own answers to the form's `moderators`, and its experiment's; may be NULL */
 };

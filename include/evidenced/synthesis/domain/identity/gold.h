@@ -6,19 +6,24 @@
 #include "evidenced/domain/identity/glossary.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 
-/* An experiment or a subgroup. "Experiment 1, men" lies within "Experiment 1", whether nested or typed that way. */
+/*
+ * An experiment or a subgroup. Its name joins the answers that name it, outermost first: "Experiment 1, men" lies
+ * within "Experiment 1" if the form nests the one in the other. A comma that somebody typed is only part of a name.
+ */
 struct evd_group {
     struct evd_term term;          /* empty: the whole study */
     const struct evd_group *outer; /* the next one that it lies within, or NULL */
     struct evd_text inner;         /* of an outer group: what the innermost adds to its name, such as "men" */
 };
 
-/** Borrows the term's name. */
-struct evd_group evd_group_of(struct evd_term term, struct evd_arena *arena, struct evd_arena *scratch);
+/** Of these names, outermost first. Wholly in the arena. */
+struct evd_group evd_group_of(struct evd_texts names, struct evd_arena *arena, struct evd_arena *scratch);
 
 /* An outcome that a judgement names. */
 struct evd_judged_outcome {
     evd_uuid form, id;
+    struct evd_text
+        entered; /* the outcome's name as it was typed; empty if it was picked, or the gold lacks `wholeNames` */
     struct evd_text rest; /* of the name, such as " at 6 weeks" */
 };
 
@@ -36,24 +41,6 @@ struct evd_judged_subjects {
 /** Every reading, from the shortest outcome on. No outcome has its key yet. Borrows the name. */
 struct evd_judged_subjects evd_judged_subjects_of(struct evd_text name, struct evd_arena *arena,
                                                   struct evd_arena *scratch);
-
-/** The title that an outcome had in the imported file, or else its first name. `entry` is NULL for a typed outcome. */
-struct evd_text evd_imported_title_of(const struct evd_glossary_entry *entry, struct evd_text name);
-
-/** "12 weeks" for an import's "12 weeks, effect 2", and nothing for "Effect 2". Any other time stays as it is. */
-struct evd_text evd_time_without_effect(struct evd_text time);
-
-/** An arm's name without the " #2" by which a RevMan import tells its copies apart. Borrows. */
-struct evd_text evd_arm_name_of_copy(struct evd_text name);
-
-/**
- * "Control" for "Control (2)" or "Control (1) (2)", as a sheet and its import number the arms of one study. A number
- * above `most` may be a dose, and stays. Borrows.
- */
-struct evd_text evd_arm_name_without_number(struct evd_text name, uint64_t most);
-
-/** Up to 0.8.0 an import joined the cells in which a study's rows differ, as in "Adults; Children". */
-bool evd_answer_may_be_joined(struct evd_text answer);
 
 struct evd_element_identity {
     evd_uuid key;     /* the same in later publications */
@@ -88,7 +75,8 @@ struct evd_study_naming {
     evd_uuid study;
     struct evd_gold_instance *instances;
     size_t count;
-    bool is_old; /* they were inferred */
+    bool is_old;          /* they were inferred */
+    bool has_whole_names; /* as the gold */
 };
 
 void evd_dataset_label(struct evd_dataset *dataset, const struct evd_form_naming *naming, struct evd_arena *scratch);

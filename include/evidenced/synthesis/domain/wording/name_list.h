@@ -18,9 +18,6 @@ void evd_name_list_add(struct evd_name_list *names, struct evd_text name, struct
 /** "Drug" for "Drug (males)" or "Drug (1) (2)": the name without the brackets at its end. Borrows. */
 struct evd_text evd_arm_family(struct evd_text name);
 
-/** Adds the name that evd_arm_name_of_copy gives. */
-void evd_name_list_add_arm(struct evd_name_list *names, struct evd_text name, struct evd_arena *arena);
-
 /** "Aspirin; Heparin", or "Aspirin; …; and 3 more". Empty without names. */
 const char *evd_name_list_text(const struct evd_name_list *names, struct evd_arena *arena);
 

@@ -147,7 +147,7 @@ static void add_indirectness(struct facts *facts) {
         if (subgroup.size_bytes > 0 && !evd_text_equal(row->subgroup, subgroup)) continue;
         for (size_t side = 0; side < 2; side++)
             for (size_t at = 0; at < pooling->details[i].arms[side].count; at++)
-                evd_name_list_add_arm(&arms[side], pooling->details[i].arms[side].items[at], facts->arena);
+                evd_name_list_add(&arms[side], pooling->details[i].arms[side].items[at], facts->arena);
         for (size_t at = 0; at < row->sources.count; at++)
             evd_name_list_add(&results, row->sources.items[at].shown_as, facts->arena);
     }

@@ -1,15 +1,16 @@
 #include "synthesis/domain/manuscript/results/arm_summary.h"
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/synthesis/domain/identity/gold.h"
 #include "evidenced/synthesis/domain/results/result.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/name_list.h"
 #include "evidenced/synthesis/domain/wording/name_order.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 #include "evidenced/synthesis/domain/wording/numbers.h"
 
 #include <assert.h>
 #include <stdlib.h>
+#include <string.h>
 
 enum { MOST_NAMED_ARMS = 4, MOST_LISTED_NUMBERS = 2 };
 
@@ -146,13 +147,32 @@ static void add_arm(struct evd_buffer *out, struct evd_text name, const char *re
     if (remark[0] != '\0') evd_buffer_print(out, " (%s)", remark);
 }
 
+/*
+ * "Control" for "Control (2)" or "Control (1) (2)", as a sheet and its import number the arms of one study. A number
+ * above `most` may be a dose, and stays. Borrows.
+ */
+static struct evd_text without_number(struct evd_text name, uint64_t most) {
+    while (evd_has_final_mark(name, ")")) {
+        size_t start = name.size_bytes - 1;
+        uint64_t number;
+        while (start > 0 && name.bytes[start - 1] >= '0' && name.bytes[start - 1] <= '9')
+            start--;
+        if (start <= 2 || memcmp(name.bytes + start - 2, " (", 2) != 0 ||
+            !evd_text_to_u64((struct evd_text){name.bytes + start, name.size_bytes - 1 - start}, &number) ||
+            number > most)
+            break;
+        name.size_bytes = start - 2;
+    }
+    return name;
+}
+
 /* A sheet repeats one control for each comparison, and its import numbers those: "Control (1)", "Control (2)". */
 static bool are_repeats(const struct evd_arm_size *family, size_t count, size_t arm_count) {
     const struct evd_text name = evd_arm_family(family[0].arm);
     bool is_numbered = false;
     for (size_t i = 0; i < count; i++) {
-        if (!evd_text_equal(evd_arm_name_without_number(family[i].arm, arm_count), name) ||
-            family[i].least != family[0].least || family[i].most != family[0].most)
+        if (!evd_text_equal(without_number(family[i].arm, arm_count), name) || family[i].least != family[0].least ||
+            family[i].most != family[0].most)
             return false;
         is_numbered |= family[i].arm.size_bytes > name.size_bytes;
     }

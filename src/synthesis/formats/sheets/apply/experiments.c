@@ -3,6 +3,7 @@
  * which any form with outcome tables can hold. A result without arms becomes a subgroup, and names its experiment.
  */
 #include "evidenced/base/array.h"
+#include "evidenced/synthesis/domain/imported/names.h"
 #include "synthesis/formats/sheets/apply/apply.h"
 #include "synthesis/formats/sheets/apply/spellings.h"
 
@@ -198,9 +199,9 @@ void evd_sheet_place_in_experiment(struct evd_sheet_reader *reader, const struct
             results[i].experiment_name = name;
             continue;
         }
+        const struct evd_text whole = evd_imported_experiment_name(name, reader->arena);
         *subgroup =
-            evd_sheet_name(reader, evd_text_print(reader->arena, "%s" EVD_TEXT_FMT "%s" EVD_TEXT_FMT,
-                                                  begins(name, "Experiment") ? "" : "Experiment ", EVD_TEXT_ARG(name),
+            evd_sheet_name(reader, evd_text_print(reader->arena, EVD_TEXT_FMT "%s" EVD_TEXT_FMT, EVD_TEXT_ARG(whole),
                                                   subgroup->size_bytes > 0 ? ", " : "", EVD_TEXT_ARG(*subgroup)));
         reader->review.has_disjoint_subgroups = true;
     }

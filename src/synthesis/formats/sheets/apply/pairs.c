@@ -2,6 +2,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
+#include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/formats/sheets/apply/apply.h"
 
 /* The rows of one study that no slot tells apart, but for their arm. */

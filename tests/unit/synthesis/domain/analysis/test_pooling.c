@@ -41,6 +41,15 @@ static struct evd_term term(const char *name) {
     return evd_term_of(evd_text_from(name), &arena);
 }
 
+/* A slash stands between a group and one that the form nests in it. Accepts NULL. */
+static struct evd_group group(const char *path) {
+    const struct evd_text whole = evd_text_from(path);
+    const size_t outer_bytes = path == NULL ? 0 : strcspn(path, "/");
+    struct evd_text names[] = {{whole.bytes, outer_bytes}, {0}};
+    if (outer_bytes < whole.size_bytes) names[1] = evd_text_from(path + outer_bytes + 1);
+    return evd_group_of((struct evd_texts){names, outer_bytes < whole.size_bytes ? 2 : 1}, &arena, &arena);
+}
+
 static void *read_json(const struct evd_type *type, const char *start, const char *members) {
     void *read = EVD_NEW_ARRAY(&arena, char, type->size_bytes);
     struct evd_json_fault fault;
@@ -72,7 +81,7 @@ static struct evd_study_result result_of(const struct result *from, const struct
         .comparator = from->comparator > 0 ? &arms[from->comparator - 1] : NULL,
         .outcome = term(from->outcome == NULL ? "Pain" : from->outcome),
         .time = evd_term_of_time(evd_text_from(from->time == NULL ? "week 1" : from->time), &arena),
-        .subgroup = evd_group_of(term(from->subgroup), &arena, &arena),
+        .subgroup = group(from->subgroup),
         .unit = term(from->unit),
         .estimate_type = from->comparator > 0 ? EVD_EFFECT_MD : 0,
         .score = from->score,
@@ -97,12 +106,11 @@ static const struct evd_pooling *pool_copies(const struct example *example, size
         .id = analysis.definition->form, .label = EVD_TEXT("Lee"), .arms = arms, .results = results};
     struct evd_form_data form = {.id = analysis.definition->form, .studies = &study, .study_count = 1};
     for (const struct arm *arm = example->arms; arm->name != NULL; arm++) {
-        arms[study.arm_count++] =
-            (struct evd_study_arm){.name = term(arm->name),
-                                   .experiment = evd_group_of(term(arm->experiment), &arena, &arena),
-                                   .list = arm->list,
-                                   .is_control = arm->name[0] == 'P',
-                                   .control = arm->control == 0 ? NULL : &arms[arm->control - 1]};
+        arms[study.arm_count++] = (struct evd_study_arm){.name = term(arm->name),
+                                                         .experiment = group(arm->experiment),
+                                                         .list = arm->list,
+                                                         .is_control = arm->name[0] == 'P',
+                                                         .control = arm->control == 0 ? NULL : &arms[arm->control - 1]};
         if (strchr("DPS", arm->name[0]) != NULL)
             assignments[sorting.arms.count++] = (struct evd_arm_assignment){
                 .arm = evd_text_from(arm->name), .intervention = {arm->name, arm->name[0] != 'S'}};
@@ -232,7 +240,7 @@ static const struct example examples[] = {
     {CHOOSE("'Pain, week 1, men, means','Pain, week 1, women, means'"), TWO, SEXES, "3 20/20"},
     {CHOOSE("'Pain, week 1, men, means','Pain, week 1, means'"), TWO, SEXES, "needsChoice!"},
     {CHOOSE("'Pain, week 1, men, means','Pain, week 1, Men, old, means'"), TWO,
-     {PAIR(2, .subgroup = "men"), PAIR(4, .subgroup = "Men, old", .n = 4)}, "needsChoice!"},
+     {PAIR(2, .subgroup = "men"), PAIR(4, .subgroup = "Men/old", .n = 4)}, "needsChoice!"},
     {CHOOSE("'Pain, week 1, men, means'"), TWO, {PAIR(1)}, "1 10/10!"},
     {CHOOSE("'Pain, week 1, all, means','Pain, week 1, men, means','Pain, week 1, women, means'"), TWO,
      {PAIR(3, .subgroup = "all", .n = 20), PAIR(2, .subgroup = "men"), PAIR(4, .subgroup = "women")}, "3 40/40!"},

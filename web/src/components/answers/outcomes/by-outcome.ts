@@ -209,7 +209,7 @@ type View = {
 };
 
 function outcomeOf(tree: FormTree, { answer, children }: Instance, { needsAttention, addedSubgroups }: View): Outcome {
-  const name = nameOf(answer);
+  const name = tree.presentName(answer) ?? nameOf(answer);
   const list = measuring(children, 'time')!;
   const choice = measuring(children, 'listedOutcome');
   const listed = choice?.question.options?.find(({ id, outcome }) => outcome && id === choice.answer?.value);

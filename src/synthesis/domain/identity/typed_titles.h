@@ -1,14 +1,13 @@
 /*
- * Where a composed name, such as "Pain, 6 weeks, mm", can be taken apart. Pure.
+ * Reads the names that people type or send, and that begin with an outcome, such as "Pain at 6 weeks". Pure.
  *
- * Requests, typed answers and the records of 0.8.0 or earlier hold some references only as such a name. composed.c
- * takes them apart where they are read, and fills in the structure that the rules use: a composed_name, an evd_group
- * or an evd_judged_subject. So its separators are a stored format. Only this folder may include this header.
+ * A request names a chosen or judged result by such a text. It is taken apart once, and its analysis stores the parts
+ * as a composed_name. Only this folder and the readers of old records may include this header.
  *
  * A `rest` is what follows a part, such as the outcome's name.
  */
-#ifndef EVIDENCED_SYNTHESIS_DOMAIN_IDENTITY_COMPOSED_H
-#define EVIDENCED_SYNTHESIS_DOMAIN_IDENTITY_COMPOSED_H
+#ifndef SYNTHESIS_DOMAIN_IDENTITY_TYPED_TITLES_H
+#define SYNTHESIS_DOMAIN_IDENTITY_TYPED_TITLES_H
 
 #include "evidenced/records/dictionary.h"
 
@@ -27,5 +26,8 @@ enum evd_composed_kind {
 
 /** May a part of such a name end here? `times` are those of the analysis. */
 bool evd_rest_ends_part(struct evd_text rest, enum evd_composed_kind kind, struct evd_texts times);
+
+/** Sets the unit of a chosen result, and what follows it, if its label has this unit. They borrow from the label. */
+void evd_composed_name_find_unit(struct evd_composed_name *result, struct evd_text unit, struct evd_arena *scratch);
 
 #endif

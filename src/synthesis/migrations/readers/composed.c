@@ -1,59 +1,17 @@
-#include "evidenced/synthesis/domain/identity/composed.h"
+/* Takes apart the composed names of old records. Needed for releases up to 0.9.0. */
+#include "evidenced/synthesis/migrations/readers/composed.h"
 
-#include "evidenced/synthesis/domain/analysis/follow_up.h"
+#include "domain/identity/name_history.h"
 #include "evidenced/synthesis/domain/analysis/views.h"
 #include "evidenced/synthesis/domain/grade/views.h"
-#include "evidenced/synthesis/domain/identity/gold.h"
-#include "evidenced/synthesis/domain/identity/printed.h"
 #include "evidenced/synthesis/domain/wording/names.h"
+#include "synthesis/domain/identity/typed_titles.h"
 
 #include <string.h>
 
 enum { MOST_OUTER_GROUPS = 16 };
 
-static bool title_rest_is_time(struct evd_text rest, struct evd_texts times) {
-    const bool is_bracketed = evd_text_starts_with(rest, EVD_TEXT(" (")) && evd_text_ends_with(rest, EVD_TEXT(")"));
-    size_t skipped = is_bracketed || evd_text_starts_with(rest, EVD_TEXT(", ")) ? 2 : 0;
-    if (evd_text_starts_with(rest, EVD_TEXT(" at "))) skipped = 4;
-    rest.size_bytes -= is_bracketed;
-    if (skipped == 0) return rest.size_bytes == 0;
-    for (size_t i = 0; i < times.count; i++)
-        if (evd_text_equal_ignoring_case(times.items[i], evd_text_after(rest, skipped))) return true;
-    return evd_follow_up_of(evd_text_after(rest, skipped)).kind != EVD_FOLLOW_UP_UNKNOWN;
-}
-
-bool evd_judged_rest_is_time(struct evd_text rest) {
-    if (rest.size_bytes == 0 || rest.bytes[0] != ',') return true;
-    const struct evd_text time = evd_text_trim(evd_text_after(rest, 1));
-    return evd_follow_up_of(time).kind != EVD_FOLLOW_UP_UNKNOWN;
-}
-
-bool evd_rest_ends_part(struct evd_text rest, enum evd_composed_kind kind, struct evd_texts times) {
-    if (kind == EVD_COMPOSED_TITLE) return title_rest_is_time(rest, times);
-    if (kind == EVD_COMPOSED_RESULT) return evd_text_starts_with(rest, EVD_TEXT(", "));
-    return rest.size_bytes == 0 || rest.bytes[0] == ':' || evd_text_starts_with(rest, EVD_TEXT(" at ")) ||
-           (rest.bytes[0] == ',' && evd_judged_rest_is_time(rest));
-}
-
-struct evd_judged_subjects evd_judged_subjects_of(struct evd_text name, struct evd_arena *arena,
-                                                  struct evd_arena *scratch) {
-    struct evd_judged_subjects subjects = {EVD_NEW_ARRAY(scratch, struct evd_judged_subject, name.size_bytes), 0};
-    for (size_t end = 1; end <= name.size_bytes; end++) {
-        const struct evd_text rest = evd_text_after(name, end);
-        const size_t lead =
-            evd_text_starts_with(rest, EVD_TEXT(" at ")) ? 4 : evd_text_starts_with(rest, EVD_TEXT(","));
-        if (lead == 0 && rest.size_bytes > 0) continue;
-        subjects.items[subjects.count++] =
-            (struct evd_judged_subject){.outcome.name = {name.bytes, end},
-                                        .time = evd_term_of_time(evd_text_after(rest, lead), scratch),
-                                        .has_time = lead > 0};
-    }
-    if (subjects.count > 0)
-        subjects.items = evd_arena_copy(arena, subjects.items, subjects.count * sizeof *subjects.items);
-    return subjects;
-}
-
-struct evd_group evd_group_of(struct evd_term term, struct evd_arena *arena, struct evd_arena *scratch) {
+struct evd_group evd_old_group_of(struct evd_term term, struct evd_arena *arena, struct evd_arena *scratch) {
     struct evd_group group = {0};
     for (size_t end = 1, depth = 0; end < term.name.size_bytes && depth < MOST_OUTER_GROUPS; end++) {
         if (term.name.bytes[end] != ',') continue;
@@ -63,6 +21,32 @@ struct evd_group evd_group_of(struct evd_term term, struct evd_arena *arena, str
         group.outer = evd_arena_copy(arena, &group, sizeof group);
     }
     return (struct evd_group){.term = term, .outer = group.outer};
+}
+
+bool evd_old_rest_ends_judged_outcome(struct evd_text rest) {
+    return evd_title_name_may_end(rest) && evd_judged_rest_is_time(rest);
+}
+
+static bool begins_part(struct evd_text rest) {
+    return evd_text_starts_with(rest, EVD_TEXT(", "));
+}
+
+/* A unit may be one or several of the parts after the outcome. */
+struct evd_text evd_old_result_with_corrected_unit(const struct evd_composed_name *result,
+                                                   const struct evd_glossary_entry *outcome, int64_t written_ms,
+                                                   int64_t read_ms, struct evd_arena *arena) {
+    const struct evd_text label = result->name;
+    if (outcome->first_unit == outcome->last_unit) return label;
+    for (size_t start = result->outcome.size_bytes; start < label.size_bytes; start++)
+        for (size_t end = label.size_bytes; begins_part(evd_text_after(label, start)) && end > start + 2; end--) {
+            const struct evd_text part = {label.bytes + start + 2, end - start - 2}, rest = evd_text_after(label, end);
+            if (rest.size_bytes > 0 && !begins_part(rest)) continue;
+            const struct evd_text unit = evd_entry_corrected_unit(outcome, part, written_ms, read_ms, arena);
+            if (unit.bytes == part.bytes) continue;
+            return evd_names_join(evd_names_join((struct evd_text){label.bytes, start}, ", ", unit, arena), "", rest,
+                                  arena);
+        }
+    return label;
 }
 
 struct evd_text evd_source_name(const struct evd_analysis_source *source, struct evd_arena *arena) {
@@ -113,25 +97,6 @@ static struct evd_text or_whole(struct evd_text start, struct evd_text name) {
 struct evd_text evd_time_without_effect(struct evd_text time) {
     if (time.size_bytes > 0 && without_numbered(time, EVD_TEXT("Effect ")).size_bytes == 0) return EVD_TEXT("");
     return or_whole(without_numbered(time, EVD_TEXT(", effect ")), time);
-}
-
-struct evd_text evd_arm_name_of_copy(struct evd_text name) {
-    return or_whole(without_numbered(name, EVD_TEXT(" #")), name);
-}
-
-struct evd_text evd_arm_name_without_number(struct evd_text name, uint64_t most) {
-    while (evd_has_final_mark(name, ")")) {
-        size_t start = name.size_bytes - 1;
-        uint64_t number;
-        while (start > 0 && name.bytes[start - 1] >= '0' && name.bytes[start - 1] <= '9')
-            start--;
-        if (start <= 2 || memcmp(name.bytes + start - 2, " (", 2) != 0 ||
-            !evd_text_to_u64((struct evd_text){name.bytes + start, name.size_bytes - 1 - start}, &number) ||
-            number > most)
-            break;
-        name.size_bytes = start - 2;
-    }
-    return name;
 }
 
 bool evd_answer_may_be_joined(struct evd_text answer) {
