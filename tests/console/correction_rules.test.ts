@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { correctionsOf, withoutStaleQuotes } from '../../web/src/rules/corrections.js';
+import { withPresentNames } from '../../web/src/rules/present-names.js';
 import { choose, finalAnswers, type Row } from '../../web/src/rules/resolution.js';
 import { FormTree, type Question } from '../../web/src/rules/tree.js';
 
@@ -105,4 +106,31 @@ test('a result is named by its outcome as the review lists it now', () => {
     return new FormTree(questions, answers).fullLabel({ ...SD, path });
   }
   assert.deepEqual(['OS', 'Overall survival'].map(labelAs), ['SD (OS)', 'SD (Overall survival: OS)']);
+});
+
+test('a correction names a renamed outcome as it is called now, and its new name is no correction', () => {
+  const path = [{ question: 'outcome', element: 'o' }];
+  const options = [{ id: 'a', label: 'Death', outcome: { type: 'meanSd' } }];
+  const asked = [
+    { id: 'outcome', label: 'Outcome', kind: 'unit' },
+    { id: 'listed', label: 'Listed as', kind: 'choice', unit: 'outcome', measures: 'listedOutcome', options },
+    { ...QUESTIONS[0], unit: 'outcome' },
+  ] as Question[];
+  const answersOf = (name: string, sd: string) =>
+    Object.entries({ outcome: name, listed: 'a', sd }).map(([question, value]) => ({ question, path, value }));
+  const names = answersOf('Death', '1').map((answer) => ({ ...answer, name: 'Mortality' }));
+  const questions = withPresentNames(asked, names.slice(0, 2));
+  const answers = answersOf('Death', '1').map((answer) => ({
+    ...answer,
+    revision: 'r',
+    origin: 'reconciled' as const,
+  }));
+  for (const name of ['Death', 'Mortality']) {
+    const tree = new FormTree(questions, answersOf(name, '2'));
+    const corrections = correctionsOf(tree, [], { answers, tree: new FormTree(questions, answers) });
+    assert.deepEqual(
+      corrections.map(({ label }) => label),
+      ['SD (Mortality)'],
+    );
+  }
 });

@@ -59,9 +59,13 @@ export function correctionsOf(tree: FormTree, rows: Row[], published: Published 
   const earlier = published ? followRenames(replaceable(tree, rows, published), published.tree, tree) : [];
   const final = new Map(earlier.map((answer) => [keyOf(answer), answer]));
   const agreed = new Map(finalAnswers(rows, { answers: [] }).map((answer) => [keyOf(answer), answer]));
+  // Two names of one renamed outcome are the same answer.
+  const currentValue = (answer: Answer) =>
+    tree.presentName(answer) ?? published?.tree.presentName(answer) ?? answer.value;
   const changed = tree.inOrder().flatMap((answer): Correction[] => {
     const differs = (other?: Answer): other is Answer =>
-      other !== undefined && !valuesAgree(tree.questions.get(answer.question), other.value, answer.value);
+      other !== undefined &&
+      !valuesAgree(tree.questions.get(answer.question), currentValue(other), currentValue(answer));
     const [old, given] = [final.get(keyOf(answer)), agreed.get(keyOf(answer))];
     const isExplained = Boolean(old?.correctedIn);
     const replaced = [old, given].filter(differs);
