@@ -178,9 +178,9 @@ test('the plain names pool what the review chose', async () => {
       'both subgroups: 0 pooled,1 pooled,2 pooled',
       'no choice: 0 needsChoice,1 pooled,2 pooled',
       'low risk: 0 pooled,1 notJudged,2 highRisk',
-      'low risk, later: 0 otherTime,1 highRisk,2 otherTime',
+      'low risk, later: 0 notJudged,1 highRisk,2 highRisk',
       'low risk, typed outcome: 0 highRisk,1 notReported,2 pooled',
-      'low risk, listed judgement: 0 unsortedOutcome,1 highRisk,2 pooled',
+      'low risk, listed judgement: 0 notReported,1 highRisk,2 pooled',
     ],
   );
 });
@@ -212,7 +212,7 @@ test('the subgroups “Grade 1” and “Grade 1,5” pool as “Grade 1” and 
     const id = await made.analyse('Death', 'RR');
     const [{ id: studyId, options }] = (await pooled(made.review, id)).studies as [Schemas['AnalysisStudy']];
     const { pooled: total } = await redefine(made.review, id, { choices: [{ studyId, results: options }] });
-    assert.equal(Number(total!.estimate).toFixed(1), '1.4', other);
+    assert.equal(Number(total!.estimate).toFixed(2), '1.47', other);
   }
 });
 

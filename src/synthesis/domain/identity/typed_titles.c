@@ -27,6 +27,17 @@ bool evd_rest_ends_part(struct evd_text rest, enum evd_composed_kind kind, struc
     return evd_title_name_may_end(rest);
 }
 
+bool evd_result_rest_begins_with_time(struct evd_text rest, struct evd_texts times) {
+    for (size_t i = 0; i < times.count; i++) {
+        const size_t end = strlen(", ") + times.items[i].size_bytes;
+        if (end < rest.size_bytes && evd_text_starts_with(evd_text_after(rest, end), EVD_TEXT(", ")) &&
+            evd_text_equal_ignoring_case(evd_text_after((struct evd_text){rest.bytes, end}, strlen(", ")),
+                                         times.items[i]))
+            return true;
+    }
+    return false;
+}
+
 void evd_composed_name_find_unit(struct evd_composed_name *result, struct evd_text unit, struct evd_arena *scratch) {
     const struct evd_text label = result->name;
     const size_t lead_bytes = strlen(", ") + unit.size_bytes;

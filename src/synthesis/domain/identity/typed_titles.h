@@ -27,6 +27,9 @@ enum evd_composed_kind {
 /** May a part of such a name end here? `times` are those of the analysis. */
 bool evd_rest_ends_part(struct evd_text rest, enum evd_composed_kind kind, struct evd_texts times);
 
+/** Is the next part of a result's label one of these times? `rest` begins with a separator. */
+bool evd_result_rest_begins_with_time(struct evd_text rest, struct evd_texts times);
+
 /** Sets the unit of a chosen result, and what follows it, if its label has this unit. They borrow from the label. */
 void evd_composed_name_find_unit(struct evd_composed_name *result, struct evd_text unit, struct evd_arena *scratch);
 

@@ -132,13 +132,15 @@ struct title_search {
     enum evd_composed_kind kind;
     const struct evd_composed_name *known; /* NULL: the title has not been taken apart before */
     bool is_own_only;                      /* only the analysis's outcomes count */
+    bool needs_time;                       /* one of the analysis's times must follow it */
 };
 
 static bool may_be_outcome(const struct title_search *search, struct evd_text name, struct evd_text rest) {
     if (search->known != NULL) return evd_text_equal(name, search->known->outcome);
     if (search->kind == EVD_COMPOSED_JUDGEMENT && search->words->at_ms != EVD_REQUESTED)
         return evd_old_rest_ends_judged_outcome(rest);
-    return evd_rest_ends_part(rest, search->kind, search->of->times);
+    return evd_rest_ends_part(rest, search->kind, search->of->times) &&
+           (!search->needs_time || evd_result_rest_begins_with_time(rest, search->of->times));
 }
 
 static struct evd_title relabel_longest(const struct title_search *search) {
@@ -177,10 +179,15 @@ struct evd_title evd_words_relabel_title(struct evd_words *words, const struct e
         .kind = kind,
         .known = words->composed == NULL ? NULL : EVD_LIST_FIND(words->composed->names, name, title)};
     if (search.known == NULL && evd_words_are_parted(words)) return (struct evd_title){.text = title};
-    /* "Pain, 6 weeks, means" is a result of the analysis's "Pain", even if the form also lists "Pain, 6 weeks". */
-    search.is_own_only = kind == EVD_COMPOSED_TITLE || (kind == EVD_COMPOSED_RESULT && words->at_ms == EVD_REQUESTED);
-    const struct evd_title found = relabel_longest(&search);
-    if (found.outcome.size_bytes > 0 || kind == EVD_COMPOSED_TITLE || !search.is_own_only) return found;
-    search.is_own_only = false;
-    return relabel_longest(&search);
+    search.is_own_only = kind == EVD_COMPOSED_TITLE;
+    if (kind != EVD_COMPOSED_RESULT || words->at_ms != EVD_REQUESTED) return relabel_longest(&search);
+    /* "Pain, 6 weeks, means" is "Pain" at the analysis's time, even if the form also lists "Pain, 6 weeks". */
+    static const struct { bool is_own_only, needs_time; } preferred[] = {{true, true}, {true, false}, {false, false}};
+    struct evd_title found = {0};
+    for (size_t i = 0; i < EVD_COUNT_OF(preferred) && found.outcome.size_bytes == 0; i++) {
+        search.is_own_only = preferred[i].is_own_only;
+        search.needs_time = preferred[i].needs_time;
+        found = relabel_longest(&search);
+    }
+    return found;
 }
