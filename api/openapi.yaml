@@ -46081,6 +46081,7 @@ components:
         - `noConflict`: The votes on this study do not conflict.
         - `choiceOutdated`: A reviewer's answer changed after this was chosen. Choose again, or confirm the choice.
         - `unresolved`: The candidates differ here. Give an answer or withdraw it.
+        - `tooManyEvents`: There are more events than participants. Correct a number, or clear it if the paper prints this.
         - `invalidPair`: Pair instances of different candidates, of one unit and under one parent.
         - `optionRemoved`: The form's current version no longer has this option.
         - `notAReconciler`: This person is not a reconciler or administrator of the project.
@@ -46300,6 +46301,7 @@ components:
         - noConflict
         - choiceOutdated
         - unresolved
+        - tooManyEvents
         - invalidPair
         - optionRemoved
         - notAReconciler
@@ -59907,6 +59909,9 @@ components:
         reversible:
           type: boolean
           description: "Of a link that would lose final answers: linking in the other direction keeps them."
+        holderName:
+          type: string
+          description: "From StartTask, with `notAssigned`: the assignee, if they have a name."
         operation:
           $ref: "#/components/schemas/OperationView"
           description: The refused operation, if the command awaited one.
@@ -65744,6 +65749,9 @@ components:
           type: string
           format: uuid
           description: The `Idempotency-Key`, where one was sent.
+        holderName:
+          type: string
+          description: "From StartTask: who holds the claim, if they have a name."
       examples:
         - type: urn:evidenced:problem:task-held
           title: Held by somebody else

@@ -525,6 +525,7 @@ outcomes:
       retryable: {type: boolean, description: "True only with `writerFloor`, while an upgrade waits for older daemons to stop."}
       copyId: {type: string, format: uuid, description: "The conflict copy that holds the answers of a Save, unless the draft does."}
       reversible: {type: boolean, description: "Of a link that would lose final answers: linking in the other direction keeps them."}
+      holderName: {type: string, description: "From StartTask, with `notAssigned`: the assignee, if they have a name."}
     required: [reason]
     example: {reason: permission}
     detail: Your roles in this project do not allow this.
@@ -601,6 +602,8 @@ outcomes:
     when: A claim, first Save or first vote, when the form's `target` is met or the profile has its votes.
     do: Keep the draft, offer another study.
   TaskHeld:
+    members:
+      holderName: {type: string, description: "From StartTask: who holds the claim, if they have a name."}
     means: Somebody else is working on this task.
     when: Another reconciler or query reviewer holds the task.
     do: Offer another task.

@@ -34,6 +34,7 @@ static void gold_read(struct evd_call *call, struct evd_verification *verificati
     found->comparison = (struct evd_comparison){.history = evd_form_history_read(call, form),
                                                 .mapped_seq = found->snapshot->mapped_seq,
                                                 .rules = evd_gold_rules(found->snapshot),
+                                                .arms = found->snapshot->arms,
                                                 .by_duty = found->snapshot->by_duty};
     if (evd_candidates_read(call, found->snapshot->inputs, &found->comparison).code != EVD_OK) return;
     evd_reader_want_definition(call, evd_form_version_id(call->ids.project, head->form, found->snapshot->form_version),

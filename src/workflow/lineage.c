@@ -1,8 +1,11 @@
 #include "evidenced/workflow/lineage.h"
 
 #include "evidenced/domain/forms/measure.h"
+#include "evidenced/domain/reconciliation/arm_lineup.h"
 #include "evidenced/domain/reconciliation/rebase.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/tasks.h"
 #include "workflow/gold_link.h"
@@ -44,6 +47,7 @@ bool evd_gold_comparison_read(struct evd_call *call, const struct evd_gold_snaps
                                                       : read_definition(call, newest->form_version),
                                         .mapped_seq = gold->mapped_seq,
                                         .rules = evd_gold_rules(gold),
+                                        .arms = gold->arms,
                                         .by_duty = gold->by_duty};
     if (comparison.pinned == NULL || evd_candidates_read(call, gold->inputs, &comparison).code != EVD_OK) return false;
     evd_comparison_define(call, &comparison, definition);
@@ -52,6 +56,38 @@ bool evd_gold_comparison_read(struct evd_call *call, const struct evd_gold_snaps
     evd_compare_pruned(&comparison, &resolution, evd_call_arena(call));
     *ret_comparison = comparison;
     return true;
+}
+
+static bool asks_for_arms(const struct evd_definition *definition) {
+    const struct evd_form_version *version = evd_definition_version(definition);
+    for (size_t i = 0; i < version->questions.count; i++)
+        if (evd_question_measure(&version->questions.items[i]) == EVD_MEASURE_ARM) return true;
+    return false;
+}
+
+/* The gold's own comparison is read last, because most corrections rename no arm. */
+static void read_arm_links(struct evd_call *call, const struct evd_gold_snapshot *gold, struct evd_uuids inputs,
+                           struct evd_arm_lineup *lineup) {
+    struct evd_comparison before, after = {.definition = definition_of(call, gold)};
+    if (after.definition == NULL || !asks_for_arms(after.definition) ||
+        evd_candidates_load(call, inputs, &after).code != EVD_OK ||
+        !evd_arm_names_differ(&after, evd_call_arena(call)) || !evd_gold_comparison_read(call, gold, &before))
+        return;
+    evd_lineup_link(lineup, &before, &after, evd_call_arena(call));
+}
+
+struct evd_arm_lineup *evd_arm_lineup_read(struct evd_call *call, evd_uuid gold_id, struct evd_uuids inputs) {
+    if (evd_call_level(call) < EVD_LEVEL_SAFE_DEFAULTS) return NULL;
+    const struct evd_gold_snapshot *gold = NULL;
+    if (!evd_uuid_is_nil(gold_id)) {
+        EVD_WANT(call, GOLD_SNAPSHOT, gold_id, &gold);
+        evd_reader_fetch(call);
+    }
+    if (gold != NULL && evd_uuids_match(inputs, gold->inputs)) return gold->arms;
+    struct evd_arm_lineup *lineup = EVD_NEW(evd_call_arena(call), struct evd_arm_lineup);
+    lineup->by_control = gold == NULL || evd_lineup_is_by_control(gold->arms);
+    if (gold != NULL && inputs.count > 1) read_arm_links(call, gold, inputs, lineup);
+    return lineup->by_control || lineup->links.count > 0 ? lineup : NULL;
 }
 
 struct evd_gold_link evd_gold_link_of(const struct evd_gold_snapshot *snapshot, const struct evd_answers *stored,
@@ -106,6 +142,5 @@ struct evd_lineage evd_lineage_read(struct evd_call *call, const struct evd_gold
     struct evd_gold_link link;
     if (published == NULL || !evd_gold_link_read(call, published, &link)) return (struct evd_lineage){0};
     if (link.gold.is_old) return evd_old_lineage_infer(call, link, true);
-    link.gold.needs_results = true;
     return evd_lineage_stored(&link.gold, link.map, evd_call_arena(call));
 }

@@ -1,9 +1,11 @@
 #include "evidenced/workflow/resolution.h"
 
+#include "evidenced/domain/reconciliation/arm_lineup.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/gold_state.h"
 #include "evidenced/workflow/history.h"
+#include "evidenced/workflow/lineage.h"
 #include "evidenced/workflow/tasks.h"
 
 #include <assert.h>
@@ -59,6 +61,16 @@ static struct stored read_stored(struct evd_call *call, struct evd_resolution_so
     return stored;
 }
 
+struct evd_resolution_basis evd_basis_read(struct evd_call *call, const struct evd_gold_task *task,
+                                           struct evd_uuids inputs) {
+    (void)call;
+    (void)task;
+    return (struct evd_resolution_basis){.inputs = inputs,
+                                         .by_value = true,
+                                         .scores_all = true,
+                                         .by_outcome = true};
+}
+
 struct evd_based_resolution evd_resolution_read(struct evd_call *call, struct evd_resolution_source source,
                                                 struct evd_resolution_basis target) {
     assert(target.stale.count == 0);
@@ -66,15 +78,14 @@ struct evd_based_resolution evd_resolution_read(struct evd_call *call, struct ev
     struct stored stored = read_stored(call, source);
     struct evd_based_resolution based = stored.based;
     if (!stored.exists) return empty;
-    const bool has_same_inputs = !stored.is_unverified && evd_basis_rules(&based.basis) == evd_basis_rules(&target) &&
-                                 evd_uuids_match(based.basis.inputs, target.inputs);
+    const bool has_same_inputs = !stored.is_unverified && evd_bases_compare_alike(&based.basis, &target);
     if (has_same_inputs && stored.form_seq == source.form->published_seq) return based;
     struct comparisons both = read_both(call, evd_task_comparison_read(call, source.study, source.form),
                                         based.basis.inputs, stored.form_seq, target.inputs);
     if (!has_same_inputs) based.resolution.inputs = evd_uuid_nil();
     if (!both.is_read) return evd_resolution_replace(&empty, &based.resolution, true, evd_call_arena(call));
-    both.before.rules = evd_basis_rules(&based.basis);
-    both.after.rules = evd_basis_rules(&target);
+    evd_comparison_use_basis(&both.before, &based.basis);
+    evd_comparison_use_basis(&both.after, &target);
     based = evd_resolution_rebase(&based, stored.is_unverified, &both.before, &both.after, evd_call_arena(call));
     target.stale = based.basis.stale;
     based.basis = target;
@@ -98,7 +109,8 @@ struct evd_based_resolution evd_resolution_read_next(struct evd_call *call, stru
         return based;
     struct comparisons both = read_both(call, evd_task_comparison_read(call, source.study, source.form), target.inputs,
                                         source.form->published_seq, target.inputs);
-    both.before.rules = both.after.rules = evd_basis_rules(&target);
+    evd_comparison_use_basis(&both.before, &target);
+    evd_comparison_use_basis(&both.after, &target);
     if (both.is_read) evd_resolution_realign(&stored, &based, &both.before, &both.after, arena);
     return based;
 }
@@ -119,6 +131,7 @@ struct evd_contradictions evd_gold_contradictions_read(struct evd_call *call, co
     if (!both.is_read || !evd_answers_are_whole(&answers) || (int64_t)answers.pins.count != gold->pin_count)
         return (struct evd_contradictions){0};
     both.before.rules = evd_gold_rules(gold);
+    both.before.arms = gold->arms;
     both.before.mapped_seq = gold->mapped_seq;
     const struct evd_candidate published = evd_gold_candidate(gold, answers.revisions, evd_call_arena(call));
     return evd_gold_contradictions(&published, saved == NULL ? NULL : saved->resolution, &both.before, &both.after,

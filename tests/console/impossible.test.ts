@@ -15,6 +15,7 @@ import {
   type OutcomeTable,
   type Tree,
 } from '../http/support/results.js';
+import { republish } from '../http/support/publishing.js';
 import { Review } from '../http/support/review.js';
 
 const arms = (format: string, row: Tree, more: Tree = {}): OutcomeTable => [{ format, ...more }, row, row];
@@ -105,11 +106,17 @@ test('the effect table leaves out the same ones, and exports the others', async 
   const daemon = await Daemon.start();
   t.after(() => daemon.done());
   const review = await Review.create(daemon);
-  await review.addForm({ target: 1 }, questions);
+  // Too many events are not approved, so those questions get their measures afterwards.
+  const isCount = ({ measures = '' }) => ['events', 'cases'].includes(measures);
+  await review.addForm(
+    { target: 1 },
+    questions.map((each) => (isCount(each) ? { ...each, measures: undefined } : each)),
+  );
   await review.addStudies([{ title: 'A trial' }]);
   const tables = CASES.map(([[outcome, ...rows]], at): OutcomeTable => [{ ...outcome, outcome: `${at}` }, ...rows]);
   await complete(review, await review.member('reviewer'), review.studies[0]!, outcomeTables(tables));
   await approve(review);
+  await republish(review, questions);
   const found = [
     ...cells(await exported(review, 'effects.csv'), 'outcome'),
     ...new Set(cells(await exported(review, 'left-out.csv'), 'outcome', 'reason')),

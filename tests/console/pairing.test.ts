@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { Differences } from '../../web/src/pages/conflicts/differences.js';
 import { choose, openKeys, type Resolution, type Row } from '../../web/src/rules/resolution.js';
 import { keyOf, type Question } from '../../web/src/rules/tree.js';
-import { QUESTIONS, Trial, twoTimes } from '../http/support/corrections.js';
+import { GROUPS, Trial, twoTimes } from '../http/support/corrections.js';
 import { Daemon } from '../http/support/daemon.js';
 
 let daemon: Daemon;
@@ -13,11 +13,12 @@ before(async () => {
 });
 after(() => daemon.done());
 
-/** All say 30 and 40. The final answers have `corrected` in place of 30, and then the arm gets these names. */
+/** All say 30 and 40. The final answers have `corrected` in place of 30, and then the group gets these names. */
 async function renamedAfterCorrection(names: string[], corrected: number | undefined): Promise<Trial> {
   const trial = await Trial.extracted(
     daemon,
     names.map(() => twoTimes('Pain', 30)),
+    GROUPS,
   );
   const row = (await trial.open()).rows.find(({ values }) => values[0]!.value === 30)!;
   assert.deepEqual(await trial.send('complete', choose({ answers: [] }, row, corrected)), []);
@@ -35,7 +36,7 @@ async function pairArms(trial: Trial, pairs: string[]): Promise<void> {
   const { rows, resolution } = await current(trial);
   const armOf = (name: string) =>
     rows.find(({ question, values }) => question === 'arm' && values.some(({ value }) => value === name))!;
-  const differences = new Differences(QUESTIONS as Question[], rows, trial.reviewers.length);
+  const differences = new Differences(GROUPS as Question[], rows, trial.reviewers.length);
   const final = new Set((await trial.gold()).answers.map(keyOf));
   const arms = pairs.map((pair) => pair.split('=').map(armOf) as [Row, Row]);
   assert.deepEqual(await trial.send('draft', differences.pairAll(resolution, arms, final)), []);
@@ -59,7 +60,7 @@ for (const clicks of [
   [['Drug=ASA'], ['ASA=Aspirin']],
   [['Aspirin=ASA'], ['ASA=Drug']],
 ])
-  test(`three names become one arm that keeps its correction: ${clicks.join(', then ')}`, async () => {
+  test(`three names become one group that keeps its correction: ${clicks.join(', then ')}`, async () => {
     const trial = await renamedAfterCorrection(['Aspirin', 'ASA', 'Drug'], 33);
     for (const pairs of clicks) await pairArms(trial, pairs);
     await finalise(trial);

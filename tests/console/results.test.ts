@@ -28,14 +28,14 @@ test('every template can be published, and a form of two of them shows its resul
   const judged = Object.fromEntries(
     asked.filter(({ options }) => options).map(({ id, options }, at) => [id, options![at % 4]!.id]),
   );
-  const arm = (name: string, control: boolean, events: number): Tree => ({
+  const arm = (name: string, control: boolean, events: number, analysed?: number): Tree => ({
     arm: name,
     control,
-    outcome: { instances: [{ outcome: 'Death', events, analysed: 10 }] },
+    outcome: { instances: [{ outcome: 'Death', events, ...(analysed && { analysed }) }] },
   });
-  for (const [at, events] of [3, 11].entries())
+  for (const [at, analysed] of [10, undefined].entries())
     await complete(review, ada, review.studies[at]!, {
-      arm: { instances: [arm(`${MARKUP}, "new"`, false, events), arm('Placebo', true, 5)] },
+      arm: { instances: [arm(`${MARKUP}, "new"`, false, 3, analysed), arm('Placebo', true, 5, 10)] },
       'rob.result': { instances: [{ 'rob.result': 'Death', ...judged }] },
     });
   await approve(review);
@@ -62,7 +62,7 @@ test('every template can be published, and a form of two of them shows its resul
   await page.getByRole('link', { name: 'See the checks' }).click();
   await sees(
     page.locator('.subject', { hasText: 'Baker 2020' }),
-    `${MARKUP}, "new", Death: There are more events than participants.`,
+    `${MARKUP}, "new", Death: The number of participants is missing.`,
   );
   await click(page, 'More for the checks › List the unfinished work');
   await sees(page.locator('.subject', { hasText: 'Chen 2020' }), 'The study has no final answers yet.');

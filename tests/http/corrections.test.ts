@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
-import { changedRows, pairByHand, QUESTIONS, Trial, twoTimes } from './support/corrections.js';
+import { changedRows, GROUPS, pairByHand, QUESTIONS, Trial, twoTimes } from './support/corrections.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { approve, choose, start } from './support/gold.js';
@@ -84,8 +84,8 @@ test('pairs and untouched choices survive a corrected number, a renamed arm and 
 });
 
 for (const kept of ['Aspirin', 'ASA'])
-  test(`a corrected number needs no new choice when its arm is renamed, and paired again as ${kept}`, async () => {
-    const trial = await Trial.extracted(daemon, [twoTimes('Pain', 30), twoTimes('Pain', 30)]);
+  test(`a corrected number needs no new choice when its group is renamed, and paired again as ${kept}`, async () => {
+    const trial = await Trial.extracted(daemon, [twoTimes('Pain', 30), twoTimes('Pain', 30)], GROUPS);
     const { path } = (await trial.open()).rows.find(({ values }) => values[0]!.value === 30)!;
     await trial.send('complete', { answers: [{ question: 'n', path, value: 33, baseRevision: null }] });
     await trial.enter(0, { 'arm=1': 'ASA' });

@@ -552,7 +552,7 @@ test('a corrected name does not sort the arm of another study', async () => {
   assert.deepEqual(reasonsOf(await pooled(made.review, id)), ['pooled', 'otherComparison']);
 });
 
-test('an arm with another name and other numbers is another treatment, until somebody sorts it', async () => {
+test('an arm keeps its intervention whatever is corrected with its name', async () => {
   const both = trial(
     counts({ listed: 'a' }, 20, 30),
     counts({ listed: 'b' }, 60, 40),
@@ -562,16 +562,14 @@ test('an arm with another name and other numbers is another treatment, until som
   await made.sortArms(['Drug'], ['Placebo']);
   const id = await made.analyse('Death', 'RR');
   await made.renameArms(0, { Drug: 'Drug 10 mg' }, { 20: 21 });
-  await made.renameArms(1, { Drug: 'Surgery' }, { 20: 5, 60: 90, 7: 2 });
-  assert.deepEqual(reasonsOf(await pooled(made.review, id)), ['pooled', 'unsortedArm', 'pooled']);
-  assert.equal((await made.findings('analysis')).length, 1);
+  await made.renameArms(1, { Drug: 'Drug 20 mg' }, { 20: 5, 60: 90, 7: 2 });
+  await made.correctFinal(2, { arm: { Drug: 'Drug 30 mg' }, events: { 20: 6, 60: 90, 7: 2 } });
+  const { rows } = await pooled(made.review, id);
   assert.deepEqual(
-    (await proposed(made.review)).arms.filter((arm) => arm.new).map(({ name }) => name),
-    ['Surgery'],
+    rows.map(({ intervention }) => intervention?.events),
+    ['21', '5', '6'],
   );
-
-  await made.correctFinal(2, { arm: { Drug: 'Diet' }, events: { 20: 5, 60: 90, 7: 2 } });
-  assert.deepEqual(reasonsOf(await pooled(made.review, id)), ['pooled', 'unsortedArm', 'unsortedArm']);
+  assert.deepEqual(await made.findings('analysis'), []);
 });
 
 test('only a study of the comparison, whose reviewers were asked for the outcome, lacks it', async () => {

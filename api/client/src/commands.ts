@@ -32,6 +32,8 @@ export type CommandOptions = Patience & {
   mark?: string;
   /** How long one attempt may take, for what is large. */
   attemptMs?: number;
+  /** Lets the request outlive a page that is being closed. */
+  keepalive?: boolean;
   /** Called with the command's id before anything is sent. */
   onId?: (commandId: string) => void;
 };
@@ -164,6 +166,7 @@ export class Commands {
       method: envelope.method, path: envelope.path, ...(envelope.body === null ? {} : { body: envelope.body }),
       headers: { ...envelope.headers, 'Idempotency-Key': commandId },
       ...(options.attemptMs === undefined ? {} : { attemptMs: options.attemptMs }),
+      ...(options.keepalive ? { keepalive: true } : {}),
     }, options);
     return { result: resultOf(commandId, fate), isOpen: fate.isOpen };
   }

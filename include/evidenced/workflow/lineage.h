@@ -16,6 +16,13 @@ bool evd_gold_comparison_read(struct evd_call *call, const struct evd_gold_snaps
                               struct evd_comparison *ret_comparison);
 
 /**
+ * How a new comparison of these session versions lines up their arms. `gold_id` names the task's gold, or is nil.
+ * Controls line up unless that gold was made without the rule: its ids would move, and its queries and corrections
+ * with them. NULL before the activation, because the last release would compare the gold again by names.
+ */
+struct evd_arm_lineup *evd_arm_lineup_read(struct evd_call *call, evd_uuid gold_id, struct evd_uuids inputs);
+
+/**
  * The lineage of the newest gold with answers, going back from `latest`, which may be a retraction. Empty if there is
  * none, or `latest` is NULL.
  */

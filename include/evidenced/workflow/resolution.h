@@ -15,6 +15,10 @@ struct evd_resolution_source {
     const struct evd_reconciliation_draft *draft; /* the caller's; may be NULL */
 };
 
+/** The basis of a new comparison of these candidates for the task. Borrows no cached definition. */
+struct evd_resolution_basis evd_basis_read(struct evd_call *call, const struct evd_gold_task *task,
+                                           struct evd_uuids inputs);
+
 /**
  * The reconciler's choices, carried over to the candidates of `target`. They come from her draft if that is current,
  * else from the task's saved resolution, else they are empty. Reads the candidates' answers only if they or the form

@@ -1,6 +1,7 @@
 /* Bulk approval: one pass over a form's open tasks, which publishes gold wherever the reviewers do not differ. */
 #include "commands/gold/gold.h"
 #include "evidenced/domain/reconciliation/approval.h"
+#include "evidenced/domain/reconciliation/event_counts.h"
 #include "evidenced/domain/reconciliation/retention.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/workflow/definition.h"
@@ -39,6 +40,7 @@ static struct evd_gold_snapshot snapshot_of(const struct evd_comparison *compari
                                       .by_value = true,
                                       .scores_all = true,
                                       .by_outcome = comparison->rules == EVD_RULES_CURRENT,
+                                      .arms = comparison->arms,
                                       .by_duty = comparison->by_duty,
                                       .form_version = evd_definition_version(comparison->definition)->seq,
                                       .published_by = publisher};
@@ -63,10 +65,13 @@ static bool hides_dispute(struct evd_call *call, struct evd_comparison compariso
     return evd_approval_hides_dispute(&comparison, gold, &earlier->compared, final.coverage.sought_seq, arena);
 }
 
-/* Decides whether one task can be approved. `choices` are the reconciler's behind its current gold, or NULL. */
+/*
+ * Decides whether one task can be approved. `choices` are the reconciler's behind its current gold, or NULL. An
+ * imported review keeps its numbers as they are, and the checks list the impossible ones.
+ */
 static struct approval read_approval(struct evd_call *call, const struct evd_task_reads *read,
                                      struct evd_comparison *comparison, const struct evd_resolution *choices,
-                                     struct evd_gold_snapshot snapshot) {
+                                     struct evd_gold_snapshot snapshot, bool is_imported) {
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_errors errors;
     evd_errors_init(&errors, arena);
@@ -77,6 +82,8 @@ static struct approval read_approval(struct evd_call *call, const struct evd_tas
     if (evd_approval_overrides_reconciler(comparison, gold, earlier.answers, arena) ||
         (choices != NULL && hides_dispute(call, *comparison, gold, &earlier)))
         return (struct approval){.differs = true};
+    if (!is_imported) evd_event_counts_check(comparison->definition, gold.answers, gold.count, &errors);
+    if (errors.total > 0) return (struct approval){0};
     const size_t resolved = gold.count;
     if (comparison->by_duty) gold = evd_gold_retain(gold, earlier.answers, comparison->definition, arena);
     if (gold.count > EVD_LIMIT_PINS ||
@@ -89,7 +96,7 @@ static struct approval read_approval(struct evd_call *call, const struct evd_tas
 struct evd_gold_publication *evd_gold_read_unanimous(struct evd_call *call, const struct evd_task_reads *read,
                                                      struct evd_comparison *comparison, struct evd_uuids inputs,
                                                      evd_uuid publisher) {
-    return read_approval(call, read, comparison, NULL, snapshot_of(comparison, inputs, publisher)).publication;
+    return read_approval(call, read, comparison, NULL, snapshot_of(comparison, inputs, publisher), true).publication;
 }
 
 /*
@@ -107,7 +114,8 @@ static bool carry_choices(struct evd_call *call, struct batch *batch, size_t at,
     const struct evd_resolution_basis basis = {.inputs = snapshot->inputs,
                                                .by_value = snapshot->by_value,
                                                .scores_all = snapshot->scores_all,
-                                               .by_outcome = snapshot->by_outcome};
+                                               .by_outcome = snapshot->by_outcome,
+                                               .arms = snapshot->arms};
     struct evd_based_resolution choices =
         evd_resolution_read(call, (struct evd_resolution_source){.study = read->study, .form = read->form}, basis);
     choices.basis = basis; /* a choice stays valid unless it is disputed, even if its row changed */
@@ -132,8 +140,9 @@ static void prepare(struct evd_call *call, struct evd_phase_step *step, size_t a
     comparison->row_count = 0;
     struct evd_gold_snapshot snapshot = snapshot_of(comparison, inputs, step->operation->requested_by);
     if (carry_choices(call, batch, at, &snapshot)) {
-        const struct approval approval = read_approval(
-            call, read, comparison, batch->choices[at] == NULL ? NULL : &batch->choices[at]->resolution, snapshot);
+        const struct approval approval =
+            read_approval(call, read, comparison, batch->choices[at] == NULL ? NULL : &batch->choices[at]->resolution,
+                          snapshot, false);
         batch->publications[at] = approval.publication;
         batch->differing += approval.differs;
         batch->answers += approval.retained;

@@ -2,6 +2,7 @@
 #include "commands/draft/draft.h"
 #include "commands/gold/gold.h"
 #include "evidenced/commands/table.h"
+#include "evidenced/domain/reconciliation/event_counts.h"
 #include "evidenced/domain/reconciliation/retention.h"
 #include "evidenced/records/bson.h"
 
@@ -76,7 +77,8 @@ static void autosave_read(struct evd_call *call) {
         basis = (struct evd_resolution_basis){.inputs = own->inputs,
                                               .by_value = own->by_value,
                                               .scores_all = own->scores_all,
-                                              .by_outcome = own->by_outcome};
+                                              .by_outcome = own->by_outcome,
+                                              .arms = own->arms};
     read_basis(call, request->resolution, basis, request->generation < task->inputs_since);
 }
 
@@ -214,11 +216,13 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
     outcome = evd_candidates_read(call, state->read.task->inputs, &state->comparison);
     if (outcome.code != EVD_OK) return outcome;
     read_basis(call, request->resolution, evd_task_basis(state->read.task), false);
-    state->comparison.rules = evd_basis_rules(&state->based.basis);
+    evd_comparison_use_basis(&state->comparison, &state->based.basis);
     evd_errors_init(&state->errors, evd_call_arena(call));
     evd_compare(&state->comparison, request->resolution, &state->errors);
     struct evd_gold_answers gold =
         evd_resolve(&state->comparison, request->resolution, completes(call), &state->errors);
+    if (completes(call) && state->errors.total == 0)
+        evd_event_counts_check(state->comparison.definition, gold.answers, gold.count, &state->errors);
     if (completes(call) && state->comparison.by_duty && state->read.form->published_seq > 1)
         gold = evd_gold_retain(gold, evd_earlier_gold_read(call, &state->read, &state->comparison).answers,
                                state->comparison.definition, evd_call_arena(call));
@@ -232,6 +236,7 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
                                        .by_value = state->based.basis.by_value,
                                        .scores_all = state->based.basis.scores_all,
                                        .by_outcome = state->based.basis.by_outcome,
+                                       .arms = state->based.basis.arms,
                                        .by_duty = state->comparison.by_duty,
                                        .form_version = evd_definition_version(state->comparison.definition)->seq,
                                        .published_by = call->caller,

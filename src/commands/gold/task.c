@@ -1,6 +1,10 @@
 /* Taking, assigning and releasing a task, and requesting a review. */
 #include "commands/gold/gold.h"
 
+#include "evidenced/base/buffer.h"
+#include "evidenced/domain/reconciliation/arm_lineup.h"
+#include "evidenced/records/json.h"
+
 enum { DEFAULT_ASSIGNMENT_MINUTES = 7 * 24 * 60, NEXT_PAGE = 64 };
 enum { NEXT_BUDGET = 8192, STUDY_COST = 64 }; /* the work that one Next may do, in entries read */
 
@@ -89,7 +93,8 @@ void evd_task_write(struct evd_call *call, const struct evd_task_reads *read, in
 
 struct tasking {
     struct evd_task_reads read;
-    struct evd_uuids inputs;
+    struct evd_resolution_basis basis;       /* of the comparison that a new claim pins */
+    const struct evd_person *holder;         /* who has the claim or the assignment instead of the caller */
     bool awaits_additions;                   /* additions are owed, and the gold cannot be corrected meanwhile */
     evd_uuid person;                         /* the assignee or the requested reviewer */
     const struct evd_membership *membership; /* that person's */
@@ -97,6 +102,11 @@ struct tasking {
     size_t spent;
     struct evd_text resume; /* set when Next runs out of budget */
 };
+
+static evd_uuid owner_of(const struct evd_call *call, const struct evd_gold_task *task) {
+    if (evd_assignment_is_live(task->assignment, call->now_ms)) return task->assignment->assignee;
+    return task->claim == NULL ? evd_uuid_nil() : task->claim->editor;
+}
 
 /* Start and Next. */
 
@@ -112,15 +122,41 @@ static bool may_correct(struct evd_call *call, const struct tasking *state) {
     const struct evd_gold_snapshot *gold;
     EVD_WANT(call, GOLD_SNAPSHOT, state->read.task->gold, &gold);
     evd_reader_fetch(call);
-    return gold != NULL && ((int64_t)state->inputs.count >= state->read.form->capacity->target ||
-                            evd_uuids_match(state->inputs, gold->inputs));
+    return gold != NULL && ((int64_t)state->basis.inputs.count >= state->read.form->capacity->target ||
+                            evd_uuids_match(state->basis.inputs, gold->inputs));
+}
+
+static void read_next_basis(struct evd_call *call, struct tasking *state) {
+    const struct evd_task_reads *read = &state->read;
+    state->basis = evd_basis_read(call, read->task, evd_task_inputs_read(call, read->study, read->task->form));
+}
+
+static void read_holder(struct evd_call *call, struct tasking *state) {
+    const evd_uuid holder = owner_of(call, state->read.task);
+    if (evd_uuid_is_nil(holder) || evd_uuid_equal(holder, call->caller)) return;
+    evd_reader_want_person(call, holder, &state->holder);
+    evd_reader_fetch(call);
+}
+
+/* Whoever may start a task may also list the tasks' holders and the members' names. */
+static struct evd_outcome with_holder(struct evd_call *call, struct evd_outcome outcome) {
+    const struct evd_person *holder = ((const struct tasking *)call->state)->holder;
+    if (outcome.code != EVD_TASK_HELD && outcome.reason != EVD_REASON_NOT_ASSIGNED) return outcome;
+    if (holder == NULL || holder->name.size_bytes == 0) return outcome;
+    struct evd_buffer members;
+    evd_buffer_init(&members, evd_call_arena(call), holder->name.size_bytes);
+    evd_buffer_add_text(&members, EVD_TEXT("\"holderName\":"));
+    evd_json_write_string(holder->name, &members);
+    outcome.members = evd_buffer_text(&members);
+    return outcome;
 }
 
 static void start_read(struct evd_call *call) {
     struct tasking *state = EVD_CALL_STATE(call, tasking);
     state->read = evd_task_read(call);
-    if (state->read.study == NULL) return;
-    state->inputs = evd_task_inputs_read(call, state->read.study, call->ids.form);
+    if (state->read.study == NULL || renewed_generation(call) != 0) return;
+    read_holder(call, state);
+    read_next_basis(call, state);
     state->awaits_additions =
         evd_additions_under_way_read(call, state->read.study, call->ids.form) > 0 && !may_correct(call, state);
 }
@@ -131,7 +167,7 @@ static struct evd_outcome start_refuse(struct evd_call *call) {
     if (read->outcome.code != EVD_OK || renewed_generation(call) != 0)
         return evd_task_refuse_unclaimed(call, read, renewed_generation(call));
     const struct evd_outcome editor = evd_task_refuse_editor(read->study, read->form, call->caller, call->now_ms);
-    if (editor.code != EVD_OK || !state->awaits_additions) return editor;
+    if (editor.code != EVD_OK || !state->awaits_additions) return with_holder(call, editor);
     return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("A reviewer has yet to answer what was added to the form."));
 }
 
@@ -141,11 +177,11 @@ static void start_derive(struct evd_call *call) {
     if (task != NULL) task->claim = evd_editor_claim_new(call->caller, call->now_ms, evd_call_arena(call));
     if (task != NULL && renewed_generation(call) == 0) {
         task->generation++;
-        if (!task->scores_all || !task->by_outcome || !evd_uuids_match(state->inputs, task->inputs))
-            task->inputs_since = task->generation;
-        task->inputs = state->inputs;
-        task->scores_all = true;
-        task->by_outcome = true;
+        const struct evd_resolution_basis pinned = evd_task_basis(task);
+        if (!evd_bases_compare_alike(&pinned, &state->basis)) task->inputs_since = task->generation;
+        task->inputs = state->basis.inputs;
+        task->scores_all = state->basis.scores_all;
+        task->by_outcome = state->basis.by_outcome;
     }
     evd_task_write(call, &state->read, 0);
 }
@@ -179,7 +215,7 @@ static bool try_entry(struct evd_call *call, const struct evd_workflow *workflow
         evd_task_refuse_editor(read.study, read.form, call->caller, call->now_ms).code != EVD_OK)
         return false;
     state->read = read;
-    state->inputs = evd_task_inputs_read(call, read.study, entry->form);
+    read_next_basis(call, state);
     return true;
 }
 
@@ -291,11 +327,6 @@ const struct evd_command evd_command_next_task = {
 
 /* Release. It is allowed in any stage state, because it changes no evidence. */
 
-static evd_uuid owner_of(const struct evd_call *call, const struct evd_gold_task *task) {
-    if (evd_assignment_is_live(task->assignment, call->now_ms)) return task->assignment->assignee;
-    return task->claim == NULL ? evd_uuid_nil() : task->claim->editor;
-}
-
 static void release_read(struct evd_call *call) {
     EVD_CALL_STATE(call, tasking)->read = evd_task_read(call);
 }
@@ -378,7 +409,7 @@ static evd_uuid read_author(struct evd_call *call, const struct evd_task_reads *
     struct evd_resolution_basis basis = evd_task_basis(read->task);
     *comparison = evd_task_comparison_read(call, read->study, read->form);
     if (evd_candidates_read(call, read->task->inputs, comparison).code != EVD_OK) return evd_uuid_nil();
-    comparison->rules = evd_basis_rules(&basis);
+    evd_comparison_use_basis(comparison, &basis);
     evd_candidates_label(comparison, evd_call_arena(call));
     for (size_t i = 0; i < comparison->candidate_count; i++)
         if (evd_text_equal(comparison->candidates[i].label, label)) return comparison->candidates[i].author;

@@ -16,7 +16,7 @@
  *     as one arm of a trial. Its id within gold is derived from its name, and so does not survive a rename. Each
  *     publication of gold therefore also stores a *key* for each instance, which it inherits from the matching instance
  *     of the publication before. Two instances match if they came from the same reviewer's instance, or else if they
- *     have the same id, or else if they are arms with the same role and mostly the same numbers, and no other arm fits.
+ *     have the same id. Their numbers play no part.
  *     For a typed name of an outcome, the publication also stores the id that had that name when it was typed.
  *
  * An example. Version 1 of a form lists the outcome "Death", whose id we call A.

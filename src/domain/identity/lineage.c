@@ -6,6 +6,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "migrations/readers/old_arms.h"
 #include "migrations/readers/old_names.h"
 
 enum { MOST_ARM_LABELS = 20 };
@@ -55,7 +56,6 @@ static void add_origins(struct evd_lineage *lineage, const struct evd_comparison
                                                 evd_answer_context(own->question, own->path.items, own->path.count), 0);
             const int64_t typed_ms = evd_stamp_ms(own->base.stamp);
             EVD_LIST_PUT(arena, instance->origins, NULL, &origin);
-            if (facts->is_arm) EVD_LIST_PUT(arena, facts->typed_names, NULL, &own->value.text);
             if (!facts->is_open || !names_agree(own->value.text, instance->name, arena)) continue;
             if (facts->earlier_seq == 0 || typed_ms < facts->earlier_ms) {
                 facts->earlier_ms = typed_ms;
@@ -68,37 +68,6 @@ static void add_origins(struct evd_lineage *lineage, const struct evd_comparison
 }
 
 /* Succession. */
-
-static size_t count_shared(struct evd_uuids a, struct evd_uuids b) {
-    size_t shared = 0;
-    for (size_t i = 0, k = 0; i < a.count && k < b.count;) {
-        const int order = evd_uuid_compare(a.items[i], b.items[k]);
-        shared += order == 0;
-        i += order <= 0;
-        k += order >= 0;
-    }
-    return shared;
-}
-
-/* An arm with another name, and with another role or other numbers, is another treatment. */
-static bool may_be_one_arm(const struct evd_instance_facts *a, const struct evd_instance_facts *b) {
-    const size_t fewer = a->results.count < b->results.count ? a->results.count : b->results.count;
-    return a->is_arm && b->is_arm && a->is_control == b->is_control &&
-           (fewer == 0 || 2 * count_shared(a->results, b->results) > fewer);
-}
-
-static bool was_typed_as(const struct evd_instance_facts *arm, struct evd_text name, struct evd_arena *scratch) {
-    for (size_t i = 0; i < arm->typed_names.count; i++)
-        if (names_agree(arm->typed_names.items[i], name, scratch)) return true;
-    return false;
-}
-
-/* One reviewer has the earlier name and another the new one, so whoever paired them has said that they are one arm. */
-static bool was_paired(const struct evd_instance_facts *arm, const struct evd_instance_facts *was,
-                       struct evd_arena *scratch) {
-    /* Old gold is judged again on each read, so it keeps the rule that gave its totals: by its numbers alone. */
-    return !arm->is_old && was_typed_as(arm, was->arm_name, scratch) && was_typed_as(arm, arm->arm_name, scratch);
-}
 
 struct succession {
     const struct evd_lineage *previous, *next;
@@ -114,23 +83,8 @@ static void pair(const struct succession *succession, size_t at, const struct ev
     succession->is_succeeded[ancestor - succession->previous->instances] = true;
 }
 
-/* For an arm that a reviewer deleted and entered again under another name. NULL unless exactly one is like it. */
-static const struct evd_gold_instance *only_like(const struct succession *succession, size_t at) {
-    const struct evd_gold_instance *found = NULL;
-    const struct evd_instance_facts *own = &succession->next->facts[at];
-    for (size_t i = 0; own->is_arm && i < succession->previous->count; i++) {
-        const struct evd_instance_facts *other = &succession->previous->facts[i];
-        if (succession->is_succeeded[i] || (own->results.count == 0) != (other->results.count == 0) ||
-            !may_be_one_arm(own, other))
-            continue;
-        if (found != NULL) return NULL;
-        found = &succession->previous->instances[i];
-    }
-    return found;
-}
-
-static const struct evd_gold_instance **ancestors_of(const struct evd_lineage *next, const struct evd_lineage *previous,
-                                                     struct evd_arena *arena) {
+static struct succession succession_of(const struct evd_lineage *next, const struct evd_lineage *previous,
+                                       struct evd_arena *arena) {
     const struct succession succession = {.previous = previous,
                                           .next = next,
                                           .ancestors =
@@ -151,8 +105,9 @@ static const struct evd_gold_instance **ancestors_of(const struct evd_lineage *n
     for (size_t i = 0; i < next->count; i++)
         pair(&succession, i, evd_uuid_map_get(&index, next->instances[i].context));
     for (size_t i = 0; i < next->count; i++)
-        if (succession.ancestors[i] == NULL) pair(&succession, i, only_like(&succession, i));
-    return succession.ancestors;
+        if (next->facts[i].is_old && succession.ancestors[i] == NULL)
+            pair(&succession, i, evd_old_arm_only_like(&next->facts[i], previous, succession.is_succeeded));
+    return succession;
 }
 
 static void inherit_name(struct evd_gold_instance *instance, struct evd_instance_facts *facts,
@@ -170,16 +125,57 @@ static void inherit_name(struct evd_gold_instance *instance, struct evd_instance
     facts->earlier_seq = was->earlier_seq;
 }
 
-static void inherit_arm(struct evd_gold_instance *instance, const struct evd_instance_facts *facts,
-                        const struct evd_gold_instance *ancestor, const struct evd_instance_facts *was,
-                        int64_t since_ms, struct evd_arena *arena) {
+static const struct evd_instance_facts *facts_before(const struct succession *succession, size_t at) {
+    const struct evd_gold_instance *ancestor = succession->ancestors[at];
+    return ancestor == NULL ? NULL : &succession->previous->facts[ancestor - succession->previous->instances];
+}
+
+/* The earlier arm in the same list whose name a renamed one has taken, or NULL. */
+static const struct evd_gold_instance *holder_of_name(const struct succession *succession, size_t at) {
+    const struct evd_instance_facts *was = facts_before(succession, at);
+    for (size_t i = 0; i < succession->previous->count; i++) {
+        const struct evd_instance_facts *other = &succession->previous->facts[i];
+        if (other->is_arm && evd_uuid_equal(other->list, was->list) &&
+            evd_uuid_equal(other->arm_name_key, succession->next->facts[at].arm_name_key))
+            return &succession->previous->instances[i];
+    }
+    return NULL;
+}
+
+/*
+ * Have two arms exchanged the names that they were sorted by? Both then keep their earlier names, so that a study's
+ * exception for a name stays with its arm (synthesis/domain/identity/arms.h).
+ */
+static bool is_first_exchange(const struct succession *succession, size_t at, const struct evd_gold_instance *holder) {
+    if (holder->arm_labels.count > 0 || succession->ancestors[at]->arm_labels.count > 0) return false;
+    for (size_t i = 0; i < succession->next->count; i++)
+        if (succession->ancestors[i] == holder)
+            return evd_uuid_equal(succession->next->facts[i].arm_name_key, facts_before(succession, at)->arm_name_key);
+    return false;
+}
+
+/* Is the renamed arm still the treatment that it was? `holder` had its new name, and may be NULL. */
+static bool keeps_treatment(const struct succession *succession, size_t at, const struct evd_gold_instance *holder) {
+    const struct evd_instance_facts *facts = &succession->next->facts[at], *was = facts_before(succession, at);
+    if (facts->is_old) return evd_old_arms_are_alike(facts, was);
+    return facts->is_control == was->is_control && (holder == NULL || is_first_exchange(succession, at, holder));
+}
+
+/* An arm's earlier names lead to its intervention. One that has become another arm gets those of its new name. */
+static void inherit_arm(const struct succession *succession, size_t at, int64_t since_ms, struct evd_arena *arena) {
+    struct evd_gold_instance *instance = &succession->next->instances[at];
+    const struct evd_gold_instance *ancestor = succession->ancestors[at];
+    const struct evd_instance_facts *facts = &succession->next->facts[at], *was = facts_before(succession, at);
     if (!facts->is_arm || !was->is_arm || was->arm_name.size_bytes == 0 || facts->arm_name.size_bytes == 0) return;
-    if (names_agree(facts->arm_name, was->arm_name, arena)) {
+    if (evd_uuid_equal(facts->arm_name_key, was->arm_name_key)) {
         instance->arm_labels = ancestor->arm_labels;
         return;
     }
-    if (facts->is_control != was->is_control) return;
-    if (!was_paired(facts, was, arena) && !may_be_one_arm(facts, was)) return;
+    const struct evd_gold_instance *holder = facts->is_old ? NULL : holder_of_name(succession, at);
+    if (!keeps_treatment(succession, at, holder)) {
+        if (holder != NULL) instance->arm_labels = holder->arm_labels;
+        return;
+    }
     const struct evd_arm_label first = {.name = was->arm_name},
                                *earlier = ancestor->arm_labels.count > 0 ? ancestor->arm_labels.items : &first;
     const size_t count = ancestor->arm_labels.count > 0 ? ancestor->arm_labels.count : 1;
@@ -195,10 +191,10 @@ struct evd_lineage evd_lineage_next(const struct evd_published_gold *gold, const
     struct evd_lineage next = evd_lineage_facts_of(gold, arena);
     next.has_keys = !gold->is_old || previous->has_keys;
     if (gold->comparison != NULL) add_origins(&next, gold->comparison, arena);
-    const struct evd_gold_instance **ancestors = ancestors_of(&next, previous, arena);
+    const struct succession succession = succession_of(&next, previous, arena);
     for (size_t i = 0; i < next.count; i++) {
         struct evd_gold_instance *instance = &next.instances[i];
-        const struct evd_gold_instance *ancestor = ancestors[i];
+        const struct evd_gold_instance *ancestor = succession.ancestors[i];
         if (!next.has_keys)
             instance->key = instance->context;
         else if (ancestor != NULL)
@@ -206,9 +202,8 @@ struct evd_lineage evd_lineage_next(const struct evd_published_gold *gold, const
         else
             instance->key = evd_made_id("goldKey", instance->context, evd_uuid_nil(), (uint64_t)gold->published_ms);
         if (ancestor == NULL) continue;
-        const struct evd_instance_facts *was = &previous->facts[ancestor - previous->instances];
-        inherit_name(instance, &next.facts[i], ancestor, was, arena);
-        inherit_arm(instance, &next.facts[i], ancestor, was, gold->is_old ? 0 : gold->published_ms, arena);
+        inherit_arm(&succession, i, gold->is_old ? 0 : gold->published_ms, arena);
+        inherit_name(instance, &next.facts[i], ancestor, facts_before(&succession, i), arena);
     }
     return next;
 }

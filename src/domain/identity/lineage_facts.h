@@ -4,8 +4,6 @@
 
 #include "evidenced/domain/identity/lineage.h"
 
-enum { EVD_MOST_COMPARED_RESULTS = 64 }; /* of one arm */
-
 /** Without keys, origins and outcomes. Every name that needs an outcome is open. */
 struct evd_lineage evd_lineage_facts_of(const struct evd_published_gold *gold, struct evd_arena *arena);
 

@@ -23,7 +23,8 @@ struct instance {
     struct side *side;
     const struct evd_answer *answer; /* its name; the answers below it follow */
     const struct instance *parent;
-    struct evd_text folded_name;
+    struct evd_text folded_name;         /* that it lines up by */
+    struct evd_entered_arm *arm;         /* NULL unless it is one */
     evd_uuid frame, key, id;             /* hashes of its parent and unit, and of those with its name */
     char text[EVD_UUID_TEXT_BYTES + 1];  /* `id`, which follows from the name alone until the instance is placed */
     struct features references, answers; /* only where the name is ambiguous; a time point counts as a reference */
@@ -197,6 +198,81 @@ static void line_up_outcomes(const struct aligner *aligner) {
     evd_outcome_picks_line_up(picks, count, aligner->arena);
 }
 
+/* Arms. */
+
+static evd_uuid origin_of(const struct instance *instance) {
+    const struct evd_answer *name = instance->answer;
+    return evd_instance_origin(instance->side->candidate->author, name->path[name->path_count - 1].element);
+}
+
+static void find_arms(const struct aligner *aligner) {
+    const struct evd_definition *definition = aligner->comparison->definition;
+    for (struct instance *each = aligner->instances; each < aligner->instances + aligner->count; each++) {
+        const struct evd_question *question = evd_definition_question(definition, each->answer->question);
+        if (question == NULL || evd_question_measure(question) != EVD_MEASURE_ARM) continue;
+        const struct evd_answer *mark = find_measured(aligner, each, EVD_MEASURE_CONTROL);
+        each->arm = EVD_NEW(aligner->arena, struct evd_entered_arm);
+        *each->arm = (struct evd_entered_arm){.author = each->side->candidate->author,
+                                              .folded_name = each->folded_name,
+                                              .is_control = mark != NULL && mark->value->kind == EVD_ANSWER_BOOLEAN &&
+                                                            mark->value->boolean};
+    }
+}
+
+/* A linked arm takes the name of the one that it joins. */
+static void follow_links(const struct aligner *aligner, const struct evd_arm_lineup *lineup) {
+    if (lineup->links.count == 0) return;
+    struct evd_uuid_map arms;
+    evd_uuid_map_init(&arms, aligner->arena, aligner->count);
+    for (struct instance *each = aligner->instances; each < aligner->instances + aligner->count; each++)
+        if (each->arm != NULL) evd_uuid_map_put(&arms, origin_of(each), each);
+    for (size_t i = 0; i < lineup->links.count; i++) {
+        struct instance *arm = evd_uuid_map_get(&arms, lineup->links.items[i].arm);
+        const struct instance *joined = evd_uuid_map_get(&arms, lineup->links.items[i].joins);
+        if (arm != NULL && joined != NULL) arm->folded_name = joined->arm->folded_name;
+    }
+}
+
+static size_t count_named(struct group group, struct evd_text folded_name) {
+    size_t count = 0;
+    for (size_t i = 0; i < group.count; i++)
+        count += evd_text_equal(group.items[i]->folded_name, folded_name);
+    return count;
+}
+
+/* The commonest, so that a newcomer moves no id. */
+static struct evd_text commonest_name(struct group group) {
+    struct evd_text chosen = group.items[0]->folded_name;
+    size_t most = 0;
+    for (size_t i = 0; i < group.count; i++) {
+        const struct evd_text name = group.items[i]->folded_name;
+        const size_t count = count_named(group, name);
+        if (count < most || (count == most && evd_text_compare(name, chosen) >= 0)) continue;
+        chosen = name;
+        most = count;
+    }
+    return chosen;
+}
+
+/*
+ * Gives the controls of one list of arms one name. Names decide instead if a reviewer marks several, or if another arm
+ * is called like a control: the reviewers then differ about the mark.
+ */
+static void line_up_controls(struct group list, struct evd_arena *arena) {
+    struct group controls = {EVD_NEW_ARRAY(arena, struct instance *, list.count), 0};
+    for (size_t i = 0; i < list.count; i++) {
+        if (!list.items[i]->arm->is_control) continue;
+        if (controls.count > 0 && controls.items[controls.count - 1]->side == list.items[i]->side) return;
+        controls.items[controls.count++] = list.items[i];
+    }
+    if (controls.count < 2) return;
+    for (size_t i = 0; i < list.count; i++)
+        if (!list.items[i]->arm->is_control && count_named(controls, list.items[i]->folded_name) > 0) return;
+    const struct evd_text name = commonest_name(controls);
+    for (size_t i = 0; i < controls.count; i++)
+        controls.items[i]->folded_name = name;
+}
+
 /* Placing. */
 
 /* The arm that a row of results refers to, if it lies further out and is therefore placed first. */
@@ -211,6 +287,7 @@ static void identify_by_name(const struct aligner *aligner, struct instance *ins
     struct evd_answer answer = renamed(instance->side, instance->answer, aligner->arena);
     instance->frame = evd_answer_context(answer.question, answer.path, answer.path_count - 1);
     instance->key = name_key(instance->frame, instance->folded_name);
+    if (instance->arm != NULL) instance->arm->list = instance->frame;
     const struct instance *arm = find_arm(aligner, instance);
     if (arm != NULL) instance->key = evd_made_id("instanceArm", instance->key, arm->id, 0);
     set_id(instance, made_id(aligner->comparison->task, instance->key, 0));
@@ -221,10 +298,8 @@ static void place(struct aligner *aligner, struct instance *instance, evd_uuid i
     const struct evd_resolution *resolution = aligner->resolution;
     struct evd_text label = instance->side->candidate->label;
     struct evd_placement *placement = &aligner->placements[instance - aligner->instances];
-    struct evd_text element = instance->answer->path[instance->answer->path_count - 1].element;
-    *placement = (struct evd_placement){.origin = evd_instance_origin(instance->side->candidate->author, element),
-                                        .label = label,
-                                        .ids[EVD_STEP_MATCHED] = id};
+    *placement = (struct evd_placement){
+        .origin = origin_of(instance), .label = label, .ids[EVD_STEP_MATCHED] = id, .arm = instance->arm};
     size_t at = 0;
     for (size_t i = 0; i < resolution->unpaired.count; i++) {
         const struct evd_unpairing *unpairing = &resolution->unpaired.items[i];
@@ -451,6 +526,29 @@ static int by_key(const void *a, const void *b) {
     return order != 0 ? order : (left > right) - (left < right);
 }
 
+static int by_frame(const void *a, const void *b) {
+    const struct instance *left = *(struct instance *const *)a, *right = *(struct instance *const *)b;
+    int order = evd_uuid_compare(left->frame, right->frame);
+    return order != 0 ? order : (left > right) - (left < right);
+}
+
+/* The level's parents are placed, so its frames say which arms are in one list. */
+static void identify_controls(const struct aligner *aligner, struct group level) {
+    struct group arms = {EVD_NEW_ARRAY(aligner->arena, struct instance *, level.count + 1), 0};
+    for (size_t i = 0; i < level.count; i++)
+        if (level.items[i]->arm != NULL) arms.items[arms.count++] = level.items[i];
+    qsort(arms.items, arms.count, sizeof(void *), by_frame);
+    for (size_t from = 0; from < arms.count;) {
+        struct group list = {arms.items + from, 1};
+        while (from + list.count < arms.count && evd_uuid_equal(list.items[list.count]->frame, list.items[0]->frame))
+            list.count++;
+        line_up_controls(list, aligner->arena);
+        from += list.count;
+    }
+    for (size_t i = 0; i < arms.count; i++)
+        identify_by_name(aligner, arms.items[i]);
+}
+
 /* Place the instances whose paths have this length. Returns whether there are deeper ones. */
 static bool place_level(struct aligner *aligner, size_t depth) {
     struct instance **level = EVD_NEW_ARRAY(aligner->arena, struct instance *, aligner->count + 1);
@@ -461,6 +559,7 @@ static bool place_level(struct aligner *aligner, size_t depth) {
         if (instance->answer->path_count == depth) level[count++] = instance;
         has_deeper |= instance->answer->path_count > depth;
     }
+    if (evd_lineup_is_by_control(aligner->comparison->arms)) identify_controls(aligner, (struct group){level, count});
     qsort(level, count, sizeof(void *), by_key);
     for (enum round round = BY_NAME; round < ROUNDS; round++)
         for (size_t from = 0; from < count;) {
@@ -519,7 +618,9 @@ const struct evd_alignment *evd_align(const struct evd_comparison *comparison, c
         aligner.sides[i].candidate = &comparison->candidates[i];
         collect(&aligner, &aligner.sides[i]);
     }
+    find_arms(&aligner);
     if (comparison->rules == EVD_RULES_CURRENT) line_up_outcomes(&aligner);
+    if (comparison->arms != NULL) follow_links(&aligner, comparison->arms);
     for (size_t depth = 1; place_level(&aligner, depth);)
         depth++;
     for (size_t i = 0; i < comparison->candidate_count; i++) {

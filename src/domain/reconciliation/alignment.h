@@ -4,7 +4,8 @@
  * An instance's id is replaced by one derived from its parent, its name (NFC, case-folded, trimmed) and, for a row of
  * results, its arm. Where a candidate has several such namesakes, they are matched by their time point and what they
  * refer to, and then by their other answers. The reviewers' own ids decide nothing. Instances that pick one
- * outcome take one name first, so a rename between two reviewers does not part them.
+ * outcome take one name first, so a rename between two reviewers does not part them. So do the arms that the
+ * comparison's lineup joins (arm_lineup.h).
  */
 #ifndef EVIDENCED_SRC_DOMAIN_ALIGNMENT_H
 #define EVIDENCED_SRC_DOMAIN_ALIGNMENT_H
@@ -17,11 +18,20 @@ struct evd_text evd_name_folded(struct evd_text name, struct evd_arena *arena);
 /* The resolution's unpairings apply to the matched ids, and its pairs after them. */
 enum evd_placement_step { EVD_STEP_MATCHED, EVD_STEP_SEPARATED, EVD_STEP_PAIRED, EVD_PLACEMENT_STEPS };
 
+/* What a reviewer entered for an arm. */
+struct evd_entered_arm {
+    evd_uuid author;
+    evd_uuid list;               /* the context of the list that it is in, under the shared ids */
+    struct evd_text folded_name; /* her own, whatever it lines up with */
+    bool is_control;
+};
+
 /* One candidate's instance. */
 struct evd_placement {
     evd_uuid origin;
     struct evd_text label;
     evd_uuid ids[EVD_PLACEMENT_STEPS]; /* after each step */
+    const struct evd_entered_arm *arm; /* NULL for any other instance */
 };
 
 /** Identifies a reviewer's instance in all versions of their session. */

@@ -119,6 +119,7 @@ static struct evd_uuid_map translation_of(const struct search *search, const str
     struct evd_comparison pair = *search->later;
     pair.candidates = (struct evd_candidate[]){*search->gold, with_gold_names(search, *candidate, &translation)};
     pair.candidate_count = 2;
+    pair.arms = &(struct evd_arm_lineup){.by_control = evd_lineup_is_by_control(search->compared->arms)};
     const struct evd_alignment *alignment = evd_align(&pair, &none, search->arena);
     gold_ids = index_gold(search, alignment);
     translate_by(&translation, candidate, alignment, &gold_ids);

@@ -31,6 +31,9 @@ export const QUESTIONS: Schemas['QuestionInput'][] = [
   { id: 'n', label: 'Analysed', kind: 'integer', unit: 'outcome', measures: 'participants' },
 ];
 
+/** Its groups are not arms, so one that a reviewer renames has to be paired again. */
+export const GROUPS = QUESTIONS.map((each) => ({ ...each, measures: each.id === 'time' ? each.measures : undefined }));
+
 export class Trial {
   readonly reviewers: Caller[] = [];
   readonly path: string;

@@ -5,6 +5,14 @@ import { sentenceOf, UNUSABLE } from './refusals';
 export type Fate = Awaited<ReturnType<Client['notices']['markRead']>>;
 type Outcome = { outcome: string; detail?: string; cause?: unknown; problem?: AnyProblem | null };
 
+/** For a comparison that a colleague with a name holds. */
+function heldSentence(problem: Outcome & { holderName?: string }): string | undefined {
+  if (!problem.holderName) return undefined;
+  return problem.outcome === 'TaskHeld'
+    ? `${problem.holderName} is comparing this study. It is free once they leave it, or after 15 minutes without a change.`
+    : `This comparison is assigned to ${problem.holderName}.`;
+}
+
 /** Its message is in words for people. */
 export class Failure extends Error {
   readonly result: Outcome;
@@ -12,7 +20,14 @@ export class Failure extends Error {
   constructor(result: Outcome, sentence?: string) {
     const { outcome, detail, cause } = result.problem ?? result;
     const ofCode = cause === 'apiMisuse' ? UNUSABLE : cause === 'accountDisabled' ? undefined : sentenceOf(outcome);
-    super(sentence ?? ofCode ?? result.detail ?? detail ?? 'The server sent an unexpected response.');
+    super(
+      sentence ??
+        heldSentence(result.problem ?? result) ??
+        ofCode ??
+        result.detail ??
+        detail ??
+        'The server sent an unexpected response.',
+    );
     this.result = result;
   }
 }

@@ -14,7 +14,7 @@ const ARM_RESULTS: unknown[] = ['events', 'mean', 'median', 'eventCount'];
 
 const frameKey = (path: Path): string => keyOf({ question: '', path });
 
-/** These never stop a Save or Complete: a paper may really print such numbers. */
+/** These never stop a reviewer's Save or Complete: a paper may really print such numbers. */
 export function numberWarnings(questions: Question[], answers: Answer[]): NumberWarning[] {
   const byId = new Map(questions.map((question) => [question.id, question]));
   const measured = answers.flatMap((answer): Measured[] => {

@@ -14,7 +14,7 @@
 /* What the answers say about an instance. */
 struct evd_instance_facts {
     bool is_arm, is_control;
-    struct evd_uuids results;        /* of an arm: the digests of its numbers, sorted */
+    struct evd_uuids results;        /* of an arm, for old gold: the digests of its numbers, sorted */
     bool is_outcome;                 /* its name is that of an outcome of its form */
     bool is_judged;                  /* its name may begin with an outcome of any form */
     bool is_open;                    /* its name has not been looked up */
@@ -22,7 +22,7 @@ struct evd_instance_facts {
     int64_t seen_seq;                /* the version of the form in which it was named; 0: unknown */
     int64_t earlier_ms, earlier_seq; /* when and in which version the first reviewer typed it; 0: unknown */
     struct evd_text arm_name;
-    struct evd_texts typed_names; /* of an arm: what each of its reviewers calls it */
+    evd_uuid arm_name_key, list; /* of an arm: evd_name_key, and the context of the list that it is in */
 };
 
 /* Parallel arrays. A zeroed one comes before the first publication. */
@@ -41,7 +41,7 @@ struct evd_published_gold {
     const struct evd_comparison *comparison; /* that it came from; NULL: unknown */
     int64_t published_ms;
     bool is_old;        /* it has no stored instances */
-    bool needs_results; /* another publication will be compared with it */
+    bool needs_results; /* it is in a chain of old gold, whose arms are matched by their numbers */
 };
 
 /** Of gold that has these instances stored. This and the next borrow from their arguments. */

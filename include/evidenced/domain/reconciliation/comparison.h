@@ -36,6 +36,10 @@ static inline enum evd_comparison_rules evd_gold_rules(const struct evd_gold_sna
     return gold->mapped_seq == 0 ? EVD_RULES_0_2 : EVD_RULES_0_3;
 }
 
+static inline bool evd_lineup_is_by_control(const struct evd_arm_lineup *lineup) {
+    return lineup != NULL && lineup->by_control;
+}
+
 struct evd_candidate {
     evd_uuid author;
     int64_t form_version_seq;
@@ -79,6 +83,7 @@ struct evd_comparison {
     int64_t mapped_seq;     /* options are mapped up to this form version */
     int64_t reconciled_seq; /* the form version that a reconciler has answered on; may be 0 */
     enum evd_comparison_rules rules;
+    struct evd_arm_lineup *arms; /* NULL: arms line up by their names alone */
     bool by_duty;          /* false as in 0.8.0: every blank is compared, and so are answers under a removed outcome */
     bool awaits_successor; /* so the additions are not left to the reconciler */
     struct evd_candidate *candidates;
@@ -90,6 +95,13 @@ struct evd_comparison {
     struct evd_uuid_map by_context;
     const struct evd_alignment *alignment;
 };
+
+/** Line the instances up as the basis of a resolution did. */
+static inline void evd_comparison_use_basis(struct evd_comparison *comparison,
+                                            const struct evd_resolution_basis *basis) {
+    comparison->rules = evd_basis_rules(basis);
+    comparison->arms = basis->arms;
+}
 
 /** Has a load left some additions open in a candidate? Then `versions` must be read before evd_resolve. */
 bool evd_comparison_has_partial_load(const struct evd_comparison *comparison);

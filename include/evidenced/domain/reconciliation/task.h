@@ -31,7 +31,8 @@ static inline struct evd_resolution_basis evd_task_basis(const struct evd_gold_t
     return (struct evd_resolution_basis){.inputs = task->inputs,
                                          .by_value = task->inputs_since > 0,
                                          .scores_all = task->scores_all,
-                                         .by_outcome = task->by_outcome};
+                                         .by_outcome = task->by_outcome,
+                                         .arms = task->arms};
 }
 
 /** Does the draft (may be NULL) continue the task's last Save? */

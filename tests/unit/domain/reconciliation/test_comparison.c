@@ -1,6 +1,7 @@
 #include "../forms.h"
 #include "evidenced/base/array.h"
 #include "evidenced/domain/forms/definition.h"
+#include "evidenced/domain/reconciliation/arm_lineup.h"
 #include "evidenced/domain/reconciliation/rebase.h"
 
 static const char outcomes[] =
@@ -96,6 +97,75 @@ START_TEST(instances_pair_by_name_then_by_reference_then_by_answers) {
         ck_assert_str_eq(numbers_of(&other, NULL), pairings[i].rows);
         for (size_t at = 0; at < one.row_count; at++)
             ck_assert(evd_uuid_equal(one.rows[at].context, other.rows[at].context));
+    }
+    end();
+}
+END_TEST
+
+static const char marked_arms[] =
+    "[{'id':'arm','kind':'unit','measures':'arm'},{'id':'n','kind':'integer','unit':'arm'},"
+    "{'id':'control','kind':'boolean','unit':'arm','measures':'control'}]";
+
+/* An arm's n is its id, so the rows say which arms line up. */
+#define TREATED(id, name)  "'arm=" #id "':'" name "','arm=" #id "/n':" #id
+#define MARKED(id, name)   TREATED(id, name) ",'arm=" #id "/control':true"
+#define TWO(first, second) "{" first "," second "}"
+
+static const struct {
+    const char *second, *rows;
+} controls[] = {
+    {TWO(TREATED(3, "Aspirin"), MARKED(4, "Control")), "0:1 0:3 2:4"},
+    {TWO(TREATED(3, "Aspirin"), TREATED(4, "Control")), "0:1 0:2 0:3 0:4"},
+    /* Names decide where the reviewers differ about the mark, or one has two controls. */
+    {TWO(MARKED(3, "Drug"), TREATED(4, "Placebo")), "1:3 2:4"},
+    {TWO(MARKED(3, "Sham"), TREATED(4, "Placebo")), "0:1 0:3 2:4"},
+    {TWO(MARKED(3, "Sham"), MARKED(4, "Waiting list")), "0:1 0:2 0:3 0:4"},
+};
+
+#define FIRST_ARMS TWO(TREATED(1, "Drug"), MARKED(2, "Placebo"))
+
+START_TEST(marked_controls_line_up_unless_the_lineup_is_older) {
+    begin();
+    for (size_t i = 0; i < EVD_COUNT_OF(controls); i++) {
+        struct evd_comparison comparison = comparison_of(marked_arms, FIRST_ARMS, controls[i].second);
+        comparison.arms = &(struct evd_arm_lineup){.by_control = true};
+        ck_assert_str_eq(numbers_of(&comparison, NULL), controls[i].rows);
+    }
+    struct evd_comparison older = comparison_of(marked_arms, FIRST_ARMS, controls[0].second);
+    ck_assert_str_eq(numbers_of(&older, NULL), "0:1 0:2 0:3 0:4");
+    end();
+}
+END_TEST
+
+/* What the second reviewer made of her "Drug" and "Placebo". */
+static const struct {
+    const char *second, *rows;
+} renames[] = {
+    {TWO(TREATED(3, "Drug 10 mg"), MARKED(4, "Dummy")), "1:3 2:4"},
+    {TWO(MARKED(3, "Sham"), MARKED(4, "Placebo")), "0:1 0:3 2:4"},
+    {TWO(TREATED(3, "Placebo"), MARKED(4, "Drug")), "1:4 2:3"},
+    {TWO(TREATED(5, "Drug 10 mg"), MARKED(4, "Placebo")), "0:1 0:5 2:4"},
+    {TWO(TREATED(3, "Drug 10 mg") "," TREATED(5, "Drug"), MARKED(4, "Placebo")), "0:3 1:5 2:4"},
+};
+
+static struct evd_comparison by_two_authors(const char *second) {
+    struct evd_comparison comparison = comparison_of(marked_arms, FIRST_ARMS, second);
+    comparison.candidates[1].author.bytes[0] = 1;
+    return comparison;
+}
+
+START_TEST(a_renamed_arm_stays_lined_up_unless_it_has_become_another) {
+    begin();
+    struct evd_comparison before = by_two_authors(TWO(TREATED(3, "Drug"), MARKED(4, "Placebo")));
+    ck_assert_str_eq(numbers_of(&before, NULL), "1:3 2:4");
+    for (size_t i = 0; i < EVD_COUNT_OF(renames); i++) {
+        struct evd_comparison after = by_two_authors(renames[i].second);
+        struct evd_arm_lineup lineup = {0};
+        evd_lineup_link(&lineup, &before, &after, &arena);
+        after.arms = &lineup;
+        ck_assert_str_eq(numbers_of(&after, NULL), renames[i].rows);
+        for (size_t at = 0; at < before.row_count; at++)
+            ck_assert_ptr_nonnull(evd_comparison_find(&after, before.rows[at].context));
     }
     end();
 }
@@ -298,4 +368,5 @@ EVD_TEST_MAIN("domain: comparison", instances_pair_by_name_then_by_reference_the
               an_unpaired_instance_stands_alone_and_can_be_paired_again,
               results_pair_by_time_point_and_never_across_arms, equal_numbers_agree_and_gold_takes_the_more_precise,
               an_unpairing_follows_its_reviewer_when_labels_change, gold_is_contradicted_also_in_a_renamed_instance,
-              options_are_mapped_and_gold_takes_no_removed_one)
+              options_are_mapped_and_gold_takes_no_removed_one, marked_controls_line_up_unless_the_lineup_is_older,
+              a_renamed_arm_stays_lined_up_unless_it_has_become_another)

@@ -46,6 +46,7 @@ export function CandidateCell({ difference, view, settling, isCurrent, candidate
         {isTaken && <Icon name="check" />}
       </span>
       {hasKey && <kbd aria-hidden>{column + 1}</kbd>}
+      {view.arms.isControl(row, candidate) && <small>Marked as the control</small>}
       {previous && (
         <small>was {previous.value === undefined ? 'empty' : differences.describe(row, previous.value)}</small>
       )}

@@ -1,18 +1,24 @@
 // Comparing a study's extractions, beside its paper.
 import type { Schemas } from '@evidenced/client';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { isBlinded } from '../../api/project-api';
 import { HiddenNote } from '../../components/blinding/hidden-note';
 import { Workspace } from '../../components/viewer/workspace';
-import { useLoad } from '../../ui/hooks';
+import { useLoad, useWindowEvent } from '../../ui/hooks';
 import { Loaded, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
 import { ComparisonEditor } from './comparison-editor';
+import { EditorClaim } from './editor-claim';
 import { openComparison } from './open-comparison';
 
 export function ComparePage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
-  const { api, me } = useProject(),
-    page = useLoad((signal) => openComparison(api, me, { study, form: stage.formId! }, signal));
+  const { api, me } = useProject();
+  const claim = useMemo(() => new EditorClaim(api, { study, form: stage.formId! }), []);
+  const page = useLoad((signal) => openComparison(claim, me, signal));
+  useLayoutEffect(() => () => claim.close(), []);
+  useWindowEvent('pagehide', () => void claim.release());
+  useWindowEvent('pageshow', ({ persisted }) => void (persisted && page.reload()));
   const [{ analysis, finding }] = useQueryState();
   const heading =
     analysis || finding

@@ -28,11 +28,13 @@ import { MoreMenu } from '../../ui/more-menu';
 import { AcceptedQueries } from './accepted-queries';
 import { AgreedFold } from './agreed-fold';
 import { DifferenceTable } from './difference-table';
+import { TASK } from './editor-claim';
 import { FindingNote } from './finding-note';
 import { LatestMessage } from './latest-message';
-import { TASK, type OpenedComparison } from './open-comparison';
+import type { OpenedComparison } from './open-comparison';
 import { QuoteMarks } from './quote-marks';
 import { RequestReview, type ReviewRequest } from './request-review';
+import { SwapNotes } from './swap-notes';
 import { useComparison } from './use-comparison';
 import { useCorrection } from './use-correction';
 import { useReason, type Explained } from './use-reason';
@@ -137,6 +139,7 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
     );
     const request = { ...autosave.task.bases, ...explained };
     await api.post(`${TASK}/complete`, opened.ids, request, { resumes: true, refresh: false });
+    opened.claim.forget();
     if (back) return navigate(back.href);
     const next = await Reconciliation.next(api.client, { project: api.project, form: opened.ids.form });
     const study = next.outcome === 'Done' && next.receipt.task?.studyId;
@@ -148,6 +151,7 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
   async function release() {
     await autosave.send();
     await api.post(`${TASK}/release`, opened.ids, { generation: task.generation });
+    opened.claim.forget();
     navigate(back?.href ?? link('comparisons'));
   }
 
@@ -183,6 +187,7 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
             )}
           </Note>
         )}
+        <SwapNotes view={view} />
         <DifferenceTable view={view} settling={settling} wasRefused={wasRefused} />
         <AgreedFold differences={differences} isOpen={isUnfolded} onToggle={() => setUnfolded(!isUnfolded)} />
         {isUnfolded && (

@@ -8,9 +8,8 @@ import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
 import { hasImportedAnswers } from '../../components/study/imported-answers';
 import { additionsBetween, withPublishedOutcomes } from '../../rules/additions';
 import { withPresentNames } from '../../rules/present-names';
+import { TASK, type EditorClaim } from './editor-claim';
 import { ResolutionDraft, storedName } from './resolution-draft';
-
-export const TASK = '/studies/{study}/forms/{form}/task';
 
 async function read(api: ProjectApi, ids: { study: string; form: string }) {
   const comparison = await api.get(TASK, ids);
@@ -50,15 +49,11 @@ async function readForm(api: ProjectApi, ids: { study: string; form: string }, v
   };
 }
 
-export async function openComparison(
-  api: ProjectApi,
-  me: string,
-  ids: { study: string; form: string },
-  signal: AbortSignal,
-) {
+export async function openComparison(claim: EditorClaim, me: string, signal: AbortSignal) {
+  const { api, ids } = claim;
   await draftsClosed();
   await outbox.settled(outbox.list().filter(({ path }) => path.includes(ids.study)));
-  await api.post(`${TASK}/start`, ids, {});
+  await claim.take();
   const [record, first, isOwnImported] = await Promise.all([
     api.get('/studies/{study}', ids),
     read(api, ids),
@@ -69,6 +64,7 @@ export async function openComparison(
   holdDraft(current.autosave, signal);
   return {
     ids,
+    claim,
     record,
     isOwnImported,
     validator: new AnswerValidator(api, ids.form, current.comparison.formVersion),

@@ -1,6 +1,7 @@
 // What the components of a comparison share.
 import type { LiveForm } from '../../components/answers/use-form';
 import type { Action } from '../../ui/hooks';
+import type { ComparedArms } from './compared-arms';
 import type { Difference } from './difference-list';
 import type { Differences } from './differences';
 import type { Resolution, Row } from '../../rules/resolution';
@@ -8,6 +9,7 @@ import type { Resolution, Row } from '../../rules/resolution';
 export type Reconciling = {
   form: LiveForm;
   differences: Differences;
+  arms: ComparedArms;
   list: Difference[];
   action: Action;
   /** Takes a reviewer's answers. Returns what reverts that. */

@@ -1,6 +1,7 @@
-// Which differently named instances are probably the same, judged by their numbers. Pure.
+// Which differently named instances are probably the same, judged by their roles and numbers. Pure.
 import { elementOf, groupBy, nodeKeyOf, type Question } from '../../rules/tree';
 import type { Row } from '../../rules/resolution';
+import { ComparedArms } from './compared-arms';
 
 type Match = { row: Row; other: Row; score: number };
 
@@ -43,12 +44,21 @@ const overlap = (a = new Set<string>(), b = new Set<string>()): number =>
 const compete = (a: Match, b: Match): boolean =>
   (a.row === b.row && shareCandidate(a.other, b.other)) || (a.other === b.other && shareCandidate(a.row, b.row));
 
-/** Arguments for `pair`: instances that share at least half their numbers, and match nothing else as well. */
+/**
+ * Arguments for `pair`: instances that share at least half their numbers, and match nothing else as well. A control is
+ * never offered for a treatment. Arms whose numbers seem swapped are offered by their roles.
+ */
 export function suggestPairs(rows: Row[], questions: Question[]): [Row, Row][] {
   const measures = new Map(questions.map(({ id, measures }) => [id, measures]));
   const all = numbersByInstance(rows);
   const results = numbersByInstance(rows.filter(({ question }) => !SIZES.includes(measures.get(question))));
   const evidenceOf = (row: Row) => (measures.get(row.question) === 'arm' ? all : results).get(elementOf(row)!);
+  const arms = new ComparedArms(questions, rows);
+  const swapped = arms.swaps().flatMap(({ treated, control }) => [treated, control]);
+  const scoreOf = (row: Row, other: Row) =>
+    swapped.some((both) => both.every((arm) => arm.row === row || arm.row === other) && both[0].row !== both[1].row)
+      ? 1
+      : overlap(evidenceOf(row), evidenceOf(other));
   const instances = rows.filter((row) => elementOf(row) && !row.agreed && typeof row.values[0]?.value === 'string');
   const matches = [...groupBy(instances, nodeKeyOf).values()].flatMap((siblings) =>
     siblings.flatMap((row) =>
@@ -56,7 +66,8 @@ export function suggestPairs(rows: Row[], questions: Question[]): [Row, Row][] {
         .filter((other) => firstLabel(other) < firstLabel(row) && !shareCandidate(row, other))
         // Namesakes that stand apart were separated, or belong to arms that are not paired yet.
         .filter((other) => other.values[0]!.value !== row.values[0]!.value)
-        .map((other) => ({ row, other, score: overlap(evidenceOf(row), evidenceOf(other)) }))
+        .filter((other) => arms.isControl(other) === arms.isControl(row))
+        .map((other) => ({ row, other, score: scoreOf(row, other) }))
         .filter(({ score }) => score >= 0.5),
     ),
   );

@@ -4,6 +4,7 @@ import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Comparison } from '../../components/answers/editor';
 import { keyOf, type Question } from '../../rules/tree';
 import { TABLES_TOPIC, useForm } from '../../components/answers/use-form';
+import { ComparedArms } from './compared-arms';
 import { listDifferences } from './difference-list';
 import { Differences } from './differences';
 import { FormRemark } from './form-remark';
@@ -40,6 +41,7 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
     () => new Differences(questions, rows, candidates, { own: ownCandidate, isOwnImported, names, order: stableOrder }),
     [rows],
   );
+  const arms = useMemo(() => new ComparedArms(questions, rows), [rows]);
   const suggestions = useMemo(() => suggestPairs(rows, questions), [rows]);
   const [declined, setDeclined] = useState<string[]>([]);
   // A settled answer stays listed, or typing 100 over an agreed 10 would take its field away after two keys.
@@ -83,6 +85,7 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
     realign,
     form,
     differences,
+    arms,
     list,
     pick(picked, candidate) {
       // Not `open`: a key's command may come from an earlier render.
