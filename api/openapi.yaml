@@ -25903,7 +25903,7 @@ paths:
         - Protocol
       summary: Get the protocol, the searches and the amendments
       description: |-
-        Every member gets the statements. The two lists are empty for a member who may not export. The criteria, outcomes and
+        Every member gets the statements. The two lists are empty, and the mark is left out, for a member who may not export. The criteria, outcomes and
         analyses are read from their profiles, forms and ListAnalyses.
 
         Any role in the project may do this.
@@ -25957,6 +25957,9 @@ paths:
                     importIds:
                       - 7c1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
                     recordedAt: 2025-03-02T09:30:00.000Z
+                markVersion: 1
+                registeredAt: 2025-02-20T16:00:00.000Z
+                fixed: true
                 amendments:
                   - id: 8d1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
                     kind: criteria
@@ -26173,7 +26176,7 @@ paths:
         - Protocol
       summary: Give the reason for an amendment
       description: |-
-        Replaces the reason. The amendment itself comes from the history, and cannot be edited or removed.
+        Replaces the reason. A change of GetProtocolHistory that has a reason is an amendment, also without a mark, unless it was undone.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -26227,6 +26230,316 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: ExplainAmendment
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/protocol/history:
+    get:
+      operationId: getProtocolHistory
+      tags:
+        - Protocol
+      summary: Get the protocol's dated history
+      description: |-
+        Every edit of the question, criteria, outcomes, methods and analyses, and what fixed the protocol. For the whole text of earlier criteria, give a
+        change's `subjectId` and `id` to GetProfileVersion. Those of a change of outcomes fit GetFormVersion.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProtocolHistory"
+              example:
+                changes:
+                  - id: 8d1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                    kind: criteria
+                    subjectId: 3d2c1b0a-9f8e-8d7c-8b6a-594837261504
+                    at: 2025-04-01T10:00:00.000Z
+                    stamp: "117203451199488002"
+                    summary: The criteria of “Full text” were changed.
+                    before: Adults over 40
+                    after: Adults
+                    reasonVersion: 0
+                marks:
+                  - action: marked
+                    registeredAt: 2025-02-20T16:00:00.000Z
+                    actorId: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                    at: 2025-02-20T16:00:00.000Z
+                versions: []
+                stamp: "117203451199488002"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ListProjectsConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetProtocolHistory
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/protocol/mark:
+    post:
+      operationId: markProtocol
+      tags:
+        - Protocol
+      summary: Mark the protocol as registered
+      description: |-
+        Fixes the protocol as it was at `registeredAt`. Later differences from it are amendments. A second request replaces the date.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MarkProtocolRequest"
+            example:
+              baseVersion: 0
+              registeredAt: 2025-02-20T16:00:00.000Z
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/SetMemberConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: MarkProtocol
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/protocol/mark/withdraw:
+    post:
+      operationId: withdrawProtocolMark
+      tags:
+        - Protocol
+      summary: Withdraw the protocol's mark
+      description: |-
+        Amendments that have a reason, and those since a saved version, stay. The history keeps the mark.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WithdrawProtocolMarkRequest"
+            example:
+              baseVersion: 1
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/RecordExternalStepConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: WithdrawProtocolMark
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/protocol/confirmation:
+    post:
+      operationId: confirmAmendments
+      tags:
+        - Protocol
+      summary: Confirm that the history has no further amendment
+      description: |-
+        Says that a person has read GetProtocolHistory, and that no change in it is an amendment that GetProtocol lacks. It clears `needsConfirmation`
+        until the protocol or its mark changes again.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ConfirmAmendmentsRequest"
+            example:
+              baseVersion: 1
+              historyStamp: "117203451199488002"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/RecordExternalStepConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ConfirmAmendments
       x-capability: administer
       x-max-bytes: 1048576
       x-outcomes:
@@ -38079,8 +38392,8 @@ components:
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     Amendment:
       type: object
-      description: A net change to what the protocol stated when the work on its subject began, or at the last version. A
-        change that has a reason stays one.
+      description: A net difference from what the protocol stated at its mark or at the last version, or a change that has a
+        reason. In the history, any one change.
       required:
         - id
         - kind
@@ -43303,6 +43616,12 @@ components:
           items:
             $ref: "#/components/schemas/CandidateName"
           description: Present only with `ownCandidate`. An author without a name is left out.
+        presentNames:
+          type: array
+          maxItems: 30000
+          items:
+            $ref: "#/components/schemas/PresentName"
+          description: Of the outcomes that were renamed.
     CompleteAndDecideRequest:
       type: object
       description: A Complete and a vote in one stage.
@@ -43373,6 +43692,16 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: Its id is in the definition's `ids`.
+        unit:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Of a chosen result, if it is the listed one. It follows a correction of that.
+        afterUnit:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The rest of `name`.
     ComposedNames:
       type: object
       description: "The names in an analysis that begin with an outcome: its title, its chosen results and its `biasResults`."
@@ -43385,6 +43714,9 @@ components:
           items:
             $ref: "#/components/schemas/ComposedName"
           description: This page.
+        complete:
+          type: boolean
+          description: No other name follows a rename.
     ConclusionChange:
       type: object
       description: A row of the summary of findings whose conclusion differs, is new or is no longer drawn.
@@ -43478,6 +43810,23 @@ components:
         conclusion:
           $ref: "#/components/schemas/GradeConclusion"
           description: The conclusion.
+    ConfirmAmendmentsRequest:
+      type: object
+      description: What the person has read.
+      required:
+        - baseVersion
+        - historyStamp
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The protocol's `markVersion`, or 0.
+        historyStamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: The history's `stamp`. Later changes are not confirmed.
+      additionalProperties: false
     ConfirmDuplicateRequest:
       type: object
       description: The confirmation of a pair.
@@ -46505,7 +46854,7 @@ components:
         amendmentId:
           type: string
           format: uuid
-          description: From GetProtocol.
+          description: From GetProtocol or GetProtocolHistory.
         baseVersion:
           type: integer
           format: int64
@@ -48432,6 +48781,32 @@ components:
           format: uuid
           description: The `current.revision` that the user saw and accepts.
       additionalProperties: false
+    FixingVersion:
+      type: object
+      description: A version that fixes the protocol. The review as it was imported does so only from the start of its update.
+      required:
+        - id
+        - name
+        - at
+        - stamp
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The version.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        at:
+          type: string
+          format: date-time
+          description: When it fixed the protocol.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: The same as a stamp.
     Flow:
       type: object
       description: A PRISMA 2020 flow.
@@ -49391,6 +49766,12 @@ components:
           minimum: 1
           description: A load completed one of its candidates without all that the form gained after this version. Show that too
             with the next additions.
+        presentNames:
+          type: array
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/PresentName"
+          description: Of the outcomes that were renamed.
     GradeCell:
       type: object
       description: A cell as it is printed.
@@ -52997,6 +53378,55 @@ components:
           type: string
           format: uuid
           description: The form whose answers it shows.
+    MarkAction:
+      type: string
+      description: What a person did. `marked` also changes the date of a mark, and `confirmed` is ConfirmAmendments.
+      enum:
+        - marked
+        - withdrawn
+        - confirmed
+    MarkEvent:
+      type: object
+      description: One entry in the history of the mark.
+      required:
+        - action
+        - actorId
+        - at
+      properties:
+        action:
+          $ref: "#/components/schemas/MarkAction"
+          description: What was done.
+        registeredAt:
+          type: string
+          format: date-time
+          description: The date of the mark afterwards.
+        actorId:
+          type: string
+          format: uuid
+          description: Who did it.
+        at:
+          type: string
+          format: date-time
+          description: When.
+    MarkProtocolRequest:
+      type: object
+      description: A mark, or its new date.
+      required:
+        - baseVersion
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The protocol's `markVersion`, or 0.
+        registeredAt:
+          type:
+            - string
+            - "null"
+          format: date-time
+          description: When the protocol here was the registered one. It lies between the project's creation and now, which is the
+            default.
+      additionalProperties: false
     MarkReadReceipt:
       type: object
       description: The result of marking notices.
@@ -56754,6 +57184,34 @@ components:
           items:
             $ref: "#/components/schemas/ClaimView"
           description: The caller's unexpired claims.
+    PresentName:
+      type: object
+      description: An answer that picks a renamed outcome, or has one of its former names. Show `name` in its place.
+      required:
+        - question
+        - value
+        - name
+      properties:
+        question:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The question's id.
+        path:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/PathStep"
+          description: The enclosing instances and options, outermost first. An instance's or option's path ends with itself.
+            Omitted at the top level.
+        value:
+          $ref: "#/components/schemas/AnswerValue"
+          description: As it is stored, and as requests give it.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The outcome's present name.
     PreviewDigestChanged:
       type: object
       description: The impact has changed. Nothing was published.
@@ -57516,8 +57974,7 @@ components:
           maxItems: 1000
           items:
             $ref: "#/components/schemas/Amendment"
-          description: Oldest first. Under strict blinding, a saved form begins no work while its study's votes are hidden from
-            the caller.
+          description: Oldest first.
         unlistedSearches:
           type: integer
           format: int64
@@ -57528,30 +57985,65 @@ components:
           format: int64
           minimum: 0
           description: Likewise for amendments.
-        analysesEnteredLate:
-          type: boolean
-          description: The first analysis was stored after the first save of its form.
-        undoneSettings:
+        markVersion:
           type: integer
           format: int64
           minimum: 0
-          description: How many settings were changed after the work began and then restored. They are no amendments.
-        modelChosenLate:
+          description: Rises with each MarkProtocol, WithdrawProtocolMark and ConfirmAmendments. Absent before the first.
+        registeredAt:
+          type: string
+          format: date-time
+          description: The date of the mark, if the protocol has one.
+        fixed:
           type: boolean
-          description: An analysis left the default model after the work began, before the review had chosen methods or a version.
-            That is no amendment.
-        questionIsBinding:
+          description: The mark or a version has fixed the protocol, so a change to what it stated is an amendment.
+        needsConfirmation:
           type: boolean
-          description: A change to a stated part of the question would now be an amendment, because work has begun or a version is
-            saved. Only with the lists.
+          description: The history has changes that may be unlisted amendments. Until ConfirmAmendments, the manuscript has a gap
+            for them.
         plannedAnalysisIds:
           type: array
           maxItems: 200
           items:
             type: string
             format: uuid
-          description: The stored analyses that the team entered before the first save of their form, and before any version. Only
-            with the lists.
+          description: The analyses that were stored at `registeredAt`.
+    ProtocolHistory:
+      type: object
+      description: What happened to a protocol.
+      required:
+        - changes
+        - marks
+        - versions
+        - stamp
+      properties:
+        changes:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/Amendment"
+          description: One for each command, oldest first, whether it is an amendment or not. First statements are included.
+        marks:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/MarkEvent"
+          description: What people did about the mark, oldest first.
+        versions:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/FixingVersion"
+          description: Those that fix the protocol.
+        unlisted:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many older entries are left out, beyond 1,000 changes and 100 marks.
+        stamp:
+          type: string
+          pattern: ^[0-9]{1,20}$
+          description: That of the latest change, for ConfirmAmendments.
     ProtocolProposal:
       type: object
       description: A listed outcome at each study's longest follow-up, with all interventions against their controls.
@@ -57729,7 +58221,8 @@ components:
           description: What the numbers count if `subjects` is `other`, as a plural within a sentence, such as "aneurysms".
         noAmendments:
           type: boolean
-          description: The plan was not amended, here or elsewhere. The manuscript says so only while `amendments` is empty.
+          description: The plan was not amended, here or elsewhere. The manuscript says so only while `amendments` is empty and
+            nothing `needsConfirmation`.
         proportionName:
           type: string
           maxLength: 40
@@ -57848,7 +58341,8 @@ components:
           type:
             - boolean
             - "null"
-          description: The plan was not amended, here or elsewhere. The manuscript says so only while `amendments` is empty.
+          description: The plan was not amended, here or elsewhere. The manuscript says so only while `amendments` is empty and
+            nothing `needsConfirmation`.
         proportionName:
           type:
             - string
@@ -62849,6 +63343,12 @@ components:
           minimum: 1
           description: Marks a successor, who takes over a leaver's additions. She is asked only for what the form gained after
             this version.
+        presentNames:
+          type: array
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/PresentName"
+          description: Of the outcomes that were renamed.
     SetHighlightsRequest:
       type: object
       description: All of the project's highlighted terms.
@@ -67454,6 +67954,18 @@ components:
           type: string
           format: uuid
           description: The outcome's `adjudicationId`.
+      additionalProperties: false
+    WithdrawProtocolMarkRequest:
+      type: object
+      description: The mark to withdraw.
+      required:
+        - baseVersion
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The protocol's `markVersion`, or 0.
       additionalProperties: false
     WithdrawRatingRequest:
       type: object

@@ -18,7 +18,7 @@ export const STATEMENTS = {
   dataAvailability: 'The forms, the extracted data and the R scripts are in the fictional supplement.',
 } satisfies Schemas['ProtocolStatementsInput'];
 
-/** Made after the screening, so it is an amendment. */
+/** Made after the protocol is marked as registered, so it is an amendment. */
 export const AMENDED = {
   statements: { ...STATEMENTS, comparator: 'Usual care, with or without a leaflet' },
   reason: 'In several fictional clinics, a leaflet is part of usual care.',

@@ -136,6 +136,7 @@ export const commands = (papers: Map<Reference, Paper>): Command[] => [
   ...PROTOCOL,
   post('protocol/methods', { methods: { version: 0, model: 'reml', regressionTest: true } }),
   ...ANALYSES,
+  post('protocol/mark', { baseVersion: 0 }),
   ...[...TRIALS, ...EXCLUDED_REPORTS].flatMap((study) => votes(BOTH, ABSTRACTS, study, INCLUDE)),
   ...[...EXCLUDED_ABSTRACTS, LIKELY_DUPLICATE].flatMap((study) => votes(BOTH, ABSTRACTS, study, exclude(study))),
   ...[...UNSCREENED, DISPUTED].flatMap((study) => votes(['ben'], ABSTRACTS, study, exclude(study))),

@@ -18,6 +18,7 @@ static void show_protocol(struct evd_ctl *ctl, json_t *protocol) {
     const json_t *searches = json_object_get(protocol, "searches"),
                  *amendments = json_object_get(protocol, "amendments");
     (void)json_object_set(statements, "version", json_object_get(protocol, "version"));
+    (void)json_object_set(statements, "registeredAt", json_object_get(protocol, "registeredAt"));
     evd_ctl_show_object(ctl, statements, none);
     for (size_t i = 0; i < json_array_size(searches); i++)
         (void)json_object_update(json_array_get(searches, i), json_object_get(json_array_get(searches, i), "details"));
@@ -29,8 +30,6 @@ static void show_protocol(struct evd_ctl *ctl, json_t *protocol) {
         evd_ctl_print_line("");
         evd_ctl_show_table(ctl, amendments, amendment_columns, EVD_COUNT_OF(amendment_columns));
     }
-    const json_int_t undone = json_integer_value(json_object_get(protocol, "undoneSettings"));
-    if (undone > 0) evd_ctl_print_line(evd_text_print(&ctl->arena, "Settings tried and undone: %lld", undone).bytes);
 }
 
 static enum evd_ctl_exit get_protocol(struct evd_ctl *ctl, struct evd_ctl_answer *ret_response) {

@@ -52,6 +52,9 @@ static void check_subject(struct evd_call *call, const struct evd_protocol_subje
     if (errors.count > 0)
         evd_verify_note(call, EVD_CHECK_REPORT, EVD_IN_PROTOCOL_ENTRY, entries.named->base.id,
                         EVD_TEXT("a valid entry"), errors.items[0].pointer);
+    if (!evd_protocol_entry_fits_mark(entries.named))
+        evd_verify_note(call, EVD_CHECK_REPORT, EVD_IN_PROTOCOL_ENTRY, entries.named->base.id,
+                        EVD_TEXT("a mark that fits its subject and action"), EVD_TEXT("a different one, or none"));
 }
 
 static void protocol_check(struct evd_call *call, struct evd_verification *verification) {

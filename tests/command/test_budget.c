@@ -639,6 +639,16 @@ static void pin_protocol(void) {
                     "insert commandLedger 1\ninsert protocolEntry 1\nreplace protocolHead 1\n"),
                 "id");
     free(body);
+    (void)id_in(pin(&evd_command_mark_protocol, ids, house.admin, "{\"baseVersion\":0}",
+                    "get membership 1\nget commandLedger 1\nget project 1\nget protocolHead 1\n"
+                    "insert commandLedger 1\ninsert protocolEntry 1\nreplace protocolHead 1\n"),
+                "id");
+    const char *const of_mark = "get membership 1\nget commandLedger 1\nget protocolEntry 1\nget protocolHead 1\n"
+                                "insert commandLedger 1\ninsert protocolEntry 1\nreplace protocolHead 1\n";
+    (void)id_in(
+        pin(&evd_command_confirm_amendments, ids, house.admin, "{\"baseVersion\":1,\"historyStamp\":\"1\"}", of_mark),
+        "id");
+    (void)id_in(pin(&evd_command_withdraw_protocol_mark, ids, house.admin, "{\"baseVersion\":2}", of_mark), "id");
     pin_view(&evd_command_get_protocol, ids, person(1), "get membership 1\nget protocolHead 1\nget protocolEntry 1\n");
 }
 

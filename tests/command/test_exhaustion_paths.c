@@ -366,7 +366,11 @@ static void write_protocol(struct evd_ids ids) {
     char *body = json_of("{'amendmentId':'%s','baseVersion':0,'reason':'Why'}", version);
     ask_for(&evd_command_explain_amendment, ids, house.admin, 932004, body);
     free(body);
+    ask_for(&evd_command_mark_protocol, ids, house.admin, 932005, "{\"baseVersion\":0}");
+    ask_for(&evd_command_confirm_amendments, ids, house.admin, 932006, "{\"baseVersion\":1,\"historyStamp\":\"1\"}");
     view(&evd_command_get_protocol, ids, house.admin);
+    view(&evd_command_get_protocol_history, ids, house.admin);
+    ask_for(&evd_command_withdraw_protocol_mark, ids, house.admin, 932007, "{\"baseVersion\":2}");
 }
 
 /* A version seals the present, which is a write. While the clock stands still, the next one needs none. */

@@ -29,11 +29,7 @@ async function analysed(members: object = {}) {
 story('the protocol names a correlated model, and takes the statement that nothing was amended', async () => {
   const { review, home } = await analysed({ threeLevel: true, experimentsApart: true, rowCorrelation: '0.5' });
   const page = await open(review.admin, `${home}/protocol`);
-  await sees(card(page, 'Analyses added later or imported'), 'Correlated rows (ρ = 0.5), MD');
-  await sees(
-    card(page, 'Planned analyses'),
-    'None of those below was entered here before extraction began or a version was saved.',
-  );
+  await sees(card(page, 'Methods and analyses'), 'Correlated rows (ρ = 0.5), MD');
   await click(page, 'Add the statement that there were none');
   await page.getByLabel('The plan was not amended').check();
   await click(card(page, 'Amendments'), 'Save');

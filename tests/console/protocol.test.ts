@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { Caller } from '../http/support/caller.js';
 import { gradedReview } from '../http/support/grade.js';
+import { markProtocol } from '../http/support/protocol.js';
 import { republishProfile } from '../http/support/publishing.js';
 import type { Schemas } from '../http/support/caller.js';
 import { choice } from '../http/support/outcome-form.js';
@@ -83,6 +84,7 @@ story('an import asks how the search was run, and an amendment gets its reason',
   const screening = await Screening.add(review, { agreement, criteria: 'Adults' });
   await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements: { comparator: 'Placebo' } }));
   await body(screening.decide(await review.member('reviewer'), review.studies[0]!, 'include'));
+  await markProtocol(review);
   await republishProfile(review, screening.profile, { agreement, criteria: 'Adults\nIn English' });
   const page = await open(review.admin, `/projects/${review.project}/import`);
   await page.getByText('Source type and search details').click();

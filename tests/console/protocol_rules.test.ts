@@ -1,6 +1,7 @@
 // The protocol's gaps, and which of its edits count.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { localMinute, markTime } from '../../web/src/rules/protocol-history.js';
 import { outlineOf, registrationOf, scopeOf } from '../../web/src/rules/protocol-outline.js';
 import { elementFields, typedIn } from '../../web/src/rules/protocol.js';
 
@@ -21,7 +22,7 @@ test('an empty protocol has a gap for each thing that the paper needs', () => {
     methods: 0,
     registration: 2,
     declarations: 5,
-    amendments: 0,
+    amendments: 1,
   });
 });
 
@@ -53,4 +54,19 @@ test('a field that was only opened, or belongs to another passage, is not sent',
   const comparator = { seen: '', value: 'Placebo' };
   const edits = { population: { seen: 'Adults', value: 'Adults' }, funding: { seen: '', value: 'None' }, comparator };
   assert.deepEqual(typedIn(edits, elementFields({})), { comparator });
+});
+
+test('amendments are a gap without a mark, and while a statement or a list awaits its confirmation', () => {
+  const gaps = (protocol: object) => gapsOf(protocol)['amendments'];
+  assert.equal(gaps({ registeredAt: '2026-03-01T10:00:00.000Z', needsConfirmation: true }), 0);
+  assert.equal(gaps({ statements: { noAmendments: true } }), 0);
+  assert.equal(gaps({ statements: { noAmendments: true }, needsConfirmation: true }), 1);
+  assert.equal(gaps({ amendments: [{ reason: 'Why' }], needsConfirmation: true }), 1);
+});
+
+test('a mark covers the whole of its minute, and the present minute means now', () => {
+  const now = new Date(2026, 2, 1, 10, 30, 15);
+  assert.equal(localMinute(now), '2026-03-01T10:30');
+  assert.equal(markTime('2026-03-01T10:30', now), undefined);
+  assert.equal(markTime('2026-03-01T10:29', now), new Date(2026, 2, 1, 10, 29, 59, 999).toISOString());
 });

@@ -7,6 +7,7 @@ import { Daemon } from './support/daemon.js';
 import { deaths, stateKind, summaryOf } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { choice, QUESTIONS, reviewOf } from './support/outcome-form.js';
+import { markProtocol } from './support/protocol.js';
 import { republish, summary } from './support/publishing.js';
 import { cells, exported, type Tree } from './support/results.js';
 import { Review } from './support/review.js';
@@ -234,6 +235,7 @@ test('other cut-offs are a change since a version, also where nothing is pooled'
 
 test('other cut-offs are an amendment, but other names are not', async () => {
   const review = await mixedReview();
+  await markProtocol(review);
   const amendedBy = async (about: object) => {
     await republish(review, [...RESULTS, ...trialTool, ...checklist(about)], { policy: { completed: 'keepCounted' } });
     const { amendments }: Schemas['Protocol'] = await body(review.admin.get(`${review.path}/protocol`));

@@ -8,6 +8,7 @@ import { gradedReview } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { reviewOf } from './support/outcome-form.js';
 import { means } from './support/pooling.js';
+import { markProtocol } from './support/protocol.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
 
@@ -78,14 +79,13 @@ test('methods that somebody else has changed, or that contradict each other, are
   assert.deepEqual(await models(review), ['reml', 'reml']);
 });
 
-test('leaving a default that nobody chose is no amendment, and changing chosen methods is one', async () => {
+test('a change of the methods is one amendment, however many analyses follow it', async () => {
   const review = await gradedReview(daemon);
   const [death] = (await plan(review)).items;
   await redefine(review, death!.id, { model: 'inverseVariance' });
   await redefine(review, death!.id, { model: 'derSimonianLaird' });
   await chooseMethods(review, { model: 'derSimonianLaird' });
-  const { modelChosenLate, undoneSettings } = await protocol(review);
-  assert.deepEqual([await amendments(review), modelChosenLate, undoneSettings], [[], true, undefined]);
+  await markProtocol(review);
 
   await chooseMethods(review, { hartungKnapp: true });
   await redefine(review, death!.id, { model: 'reml' });

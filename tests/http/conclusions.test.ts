@@ -5,6 +5,7 @@ import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { stateKind } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
+import { amendmentsOf } from './support/protocol.js';
 import { Rated } from './support/rated.js';
 import { Published } from './support/versions.js';
 
@@ -116,34 +117,23 @@ test('a conclusion whose row is removed is no longer drawn', async () => {
   assert.match(await section(), /: no longer drawn\. Before: Pain .*: the intervention reduces/);
 });
 
-test('undone settings are one note, and a version makes a plan of its analyses', async () => {
+test('a version makes a plan of its analyses, and undone settings are no amendments', async () => {
   const published = await Published.of(daemon, [30, 33], { model: 'inverseVariance' });
   const { review, get, post } = published;
-  const protocol = async () => {
-    const { amendments, undoneSettings }: Schemas['Protocol'] = await get('protocol');
-    return [undoneSettings, ...amendments.map(({ summary }) => summary)];
-  };
   const { definition } = (await get('analyses')).items[0];
-  const add = (name: string) => post('analyses', { definition: { ...definition, name } });
-  await add('Entered late');
-  await published.redefine({ model: 'reml' });
-  await published.redefine({ model: 'inverseVariance' });
-  await published.redefine({ measure: 'SMD' });
-  await published.redefine({ measure: 'MD' });
-  assert.deepEqual(await protocol(), [2]);
-  assert.match(
-    textOf(await manuscriptOf(review), 'amendments'),
-    /no amendment is recorded\.\] During the work, 2 settings were tried and undone\.$/,
-  );
-
   await published.redefine({ model: 'reml' });
   const version = await published.save('Published');
   await published.redefine({ model: 'inverseVariance' });
-  await add('After publication');
-  const changed = `The analysis “${definition.name}” was changed in its statistical model.`;
-  assert.deepEqual(await protocol(), [1, changed]);
+  await published.redefine({ measure: 'SMD' });
+  await published.redefine({ measure: 'MD' });
+  await post('analyses', { definition: { ...definition, name: 'Later' } });
+  const expected = [
+    `The analysis “${definition.name}” was changed in its statistical model.`,
+    'The analysis “Later” was added.',
+  ];
+  assert.deepEqual(await amendmentsOf(review), expected);
   assert.deepEqual(
     (await published.changes(version)).amendments.map(({ summary }) => summary),
-    [changed],
+    expected,
   );
 });

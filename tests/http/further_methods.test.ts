@@ -5,6 +5,7 @@ import { chooseMethods, confirm, pooled, proposed, redefine } from './support/an
 import { Daemon } from './support/daemon.js';
 import { gradedReview } from './support/grade.js';
 import { ask, reviewOf } from './support/outcome-form.js';
+import { markProtocol } from './support/protocol.js';
 import type { Tree } from './support/results.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -201,6 +202,7 @@ test('an amendment compares the tests of asymmetry that are in effect', async ()
   const [{ id }] = (await body(review.admin.get(`${review.path}/analyses`))).items;
   const amendments = async () => JSON.stringify((await body(review.admin.get(`${review.path}/protocol`))).amendments);
   await chooseMethods(review, { ratioTest: 'peters' });
+  await markProtocol(review);
   await redefine(review, id, { asymmetryTest: 'peters' });
   assert.doesNotMatch(await amendments(), /Test of asymmetry/);
   await redefine(review, id, { asymmetryTest: 'egger' });

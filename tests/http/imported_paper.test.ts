@@ -7,6 +7,7 @@ import { Daemon } from './support/daemon.js';
 import { rateAll } from './support/grade.js';
 import { manuscriptOf, partsOf, textOf } from './support/manuscript.js';
 import { QUESTIONS } from './support/outcome-form.js';
+import { amendmentsOf } from './support/protocol.js';
 import { Review } from './support/review.js';
 import { type Counts, importFile, revManFile } from './support/revman.js';
 import { republish } from './support/publishing.js';
@@ -225,7 +226,7 @@ test('one characteristic that all studies share is no table', async () => {
   assert.doesNotMatch(text, /Published data only/);
 });
 
-test('the GLMM is no amendment of REML, and a proportion takes any name of its event', async () => {
+test('a proportion takes any name of its event', async () => {
   const sheet = 'Study,Outcome,Cases,Participants\nLee 2020,HIV,3,40\nKim 2021,HIV,5,60\nRoy 2022,HIV,9,70';
   const { review, results } = await importFile(daemon, sheet, { direction: 'lower' });
   await body(
@@ -233,7 +234,6 @@ test('the GLMM is no amendment of REML, and a proportion takes any name of its e
   );
   const event = { name: 'infection with HIV', is: 'unwanted' } as const;
   await redefine(review, (await results())[0]!.analysis.id, { glmm: true, event });
-  assert.deepEqual((await body(review.admin.get(`${review.path}/protocol`))).amendments, []);
   const text = textOf(await manuscriptOf(review));
   assert.match(text, /the pooled frequency of infection with HIV was/);
   assert.match(text, /\[No judgements are recorded\. Say how the risk of bias was assessed/);
@@ -288,7 +288,6 @@ test('renaming an outcome that the import named is no amendment', async () => {
   };
   assert.deepEqual(await rename('pain_vas', 'Pain'), []);
   assert.deepEqual(await rename('Pain', 'Knee pain'), []);
-  assert.doesNotMatch(textOf(await manuscriptOf(review)), /tried and undone/);
   const cited = (await manuscriptOf(review)).references.filter(({ studyId }) => studyId !== undefined);
   assert.deepEqual(
     cited.map(({ text }) => text),
@@ -296,7 +295,7 @@ test('renaming an outcome that the import named is no amendment', async () => {
   );
 });
 
-test('nor is renaming an imported outcome after a version, and a reference keeps its authors', async () => {
+test('renaming an imported outcome after a version is one, and a reference keeps its authors', async () => {
   const sheet = 'Study,Authors,Year,Outcome,Mean difference,SE\nLee 2020,"Lee J; Roy A",2020,Pain,-2,1';
   const { review, get } = await importFile(daemon, sheet, { direction: 'lower' });
   await body(review.admin.post(`${review.path}/versions`, { name: 'First' }));
@@ -306,8 +305,7 @@ test('nor is renaming an imported outcome after a version, and a reference keeps
   await republish(review, JSON.parse(JSON.stringify(questions).replace('"label":"Pain"', '"label":"Rest pain"')), {
     policy: { completed: 'keepCounted' },
   });
-  assert.deepEqual((await get('/protocol')).amendments, []);
-  assert.doesNotMatch(textOf(await manuscriptOf(review)), /tried and undone|Give the reason/);
+  assert.deepEqual(await amendmentsOf(review), ['The outcome “Pain” was renamed “Rest pain”.']);
   assert.equal(
     (await manuscriptOf(review)).references.find(({ studyId }) => studyId !== undefined)!.text,
     'Lee J, Roy A. Lee 2020.',

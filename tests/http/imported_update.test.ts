@@ -161,10 +161,7 @@ test('the manuscript does not describe a trial by the headings of its analyses',
   assert.match(table, /,Arms,/);
   assert.deepEqual(cells(table, 'Study', 'Arms'), ['Aas 1957|', 'Berg 1992|', 'Cole 2000|']);
   assert.doesNotMatch(textOf(manuscript), /no result for its outcome/);
-  assert.match(
-    textOf(manuscript, 'amendments'),
-    /^\[Say whether the analyses were planned in advance: the imported file/,
-  );
+  assert.match(textOf(manuscript, 'amendments'), /^\[Say whether the protocol was amended: check its history[^[]*$/);
   assert.match(
     textOf(manuscript, 'reporting-bias'),
     /\[Say whether any study measured an outcome without [^\]]*\]\s*$/,
@@ -231,14 +228,14 @@ test('the published review can be saved after work has begun, and has none of th
   });
 });
 
-test('the unknown certainty of an imported review differs from nothing, and a new analysis amends nothing', async () => {
+test('the unknown certainty of an imported review differs from nothing', async () => {
   const { review, get, post, changes } = await updating();
   const table = await post('/grade-tables', { definition: (await summaryOf(review)).proposals[0]!.definition });
   const first = (await summaryOf(review)).tables[0]!.rows[0]!;
   await post(`/grade-tables/${table.id}/rate`, { ...seen(first), judgement: judgement() });
   await post('/analyses', { definition: { ...(await get('/analyses')).items[0].definition, name: 'Later' } });
-  const { ratings, conclusions, amendments } = await changes();
-  assert.deepEqual([ratings, conclusions, amendments], [[], undefined, []]);
+  const { ratings, conclusions } = await changes();
+  assert.deepEqual([ratings, conclusions], [[], undefined]);
   const section = textOf(await manuscriptOf(review), 'changes');
   assert.match(section, /^No summary of findings is recorded for “Published review”, so its conclusions/);
   assert.doesNotMatch(section, /differ/);

@@ -34,7 +34,7 @@ const rowNames = async (review: Review) =>
   (await summaryOf(review)).tables[0]!.rows.map(({ cells }) => cells[0]!.lines[0]);
 const section = async (review: Review, id: string) => textOf(await manuscriptOf(review), id);
 
-test('a finding follows the times of its analysis, and pooling a further time is no amendment', async () => {
+test('a finding follows the times of its analysis, and pooling a further time amends a version', async () => {
   const late = at(deaths(20, 30), '2 years');
   const review = await reviewOf(daemon, [late, late, at(deaths(2, 3), '36 weeks')]);
   const { definition } = (await proposed(review)).proposals[0]!;
@@ -43,10 +43,6 @@ test('a finding follows the times of its analysis, and pooling a further time is
   const pool = (baseVersion: number, ...times: string[]) =>
     body(review.admin.post(`${review.path}/analyses/${id}`, { baseVersion, definition: { ...definition, times } }));
   assert.deepEqual(await rowNames(review), ['Death at 2 years']);
-  assert.match(
-    await section(review, 'amendments'),
-    /planned in advance: the data were entered first.*\[Say whether the protocol was amended/,
-  );
 
   await body(review.admin.post(`${review.path}/versions`, { name: 'Published' }));
   await pool(1, '2 years', '36 weeks');
@@ -55,7 +51,7 @@ test('a finding follows the times of its analysis, and pooling a further time is
     (await summaryOf(review)).tables[0]!.rows[0]!.suggestions![0]!.statement,
     /^Death at 36 weeks to 2 years \(Drug versus Placebo\): the risk ratio is about 0\.67, which favours the intervention\.$/,
   );
-  assert.match(await section(review, 'amendments'), /no amendment is recorded/);
+  assert.match(await section(review, 'amendments'), /was changed in its time points/);
 
   await pool(2, '36 weeks');
   assert.deepEqual(await rowNames(review), ['Death at 36 weeks']);

@@ -6,6 +6,7 @@ import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { reviewOf } from './support/outcome-form.js';
+import { markProtocol } from './support/protocol.js';
 import { republish } from './support/publishing.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -42,20 +43,16 @@ const file = async ({ admin, path }: Review, id: string, name: string) =>
 test('the choice of REML for all analyses leaves correlated rows as they are', async () => {
   const { review, id } = await analysed(3);
   await redefine(review, id, CORRELATED);
+  await markProtocol(review);
   await body(
-    review.admin.post(`${review.path}/protocol/methods`, { methods: { version: 0, model: 'reml' }, changesAll: true }),
+    review.admin.post(`${review.path}/protocol/methods`, {
+      methods: { version: 0, model: 'reml', regressionTest: true },
+      changesAll: true,
+    }),
   );
   const { items } = await body(review.admin.get(`${review.path}/analyses`));
   assert.equal(items[0].definition.rowCorrelation, '0.5');
   assert.deepEqual(await amendments(review), []);
-});
-
-test('leaving a proposal on which the chosen methods are silent is no amendment', async () => {
-  const { review, id } = await analysed(3);
-  await chooseMethods(review, {});
-  await redefine(review, id, { asymmetryTest: 'egger', predictionInterval: undefined });
-  const { amendments, modelChosenLate, undoneSettings } = await protocol(review);
-  assert.deepEqual([amendments, modelChosenLate, undoneSettings], [[], undefined, undefined]);
 });
 
 test('an amendment names its moderators, also one that has left the form', async () => {
@@ -91,10 +88,7 @@ test('the authors can state that nothing was amended, until an amendment is reco
   const section = async () => textOf(await manuscriptOf(review), 'amendments');
   assert.match(await section(), /\[Say whether the protocol was amended/);
   await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements: { noAmendments: true } }));
-  assert.match(
-    await section(),
-    /^\[Say whether the analyses were planned in advance.*\] We made no amendments to the plan/,
-  );
+  assert.match(await section(), /^We made no amendments to the plan/);
   await publish(review);
   await redefine(review, id, { measure: 'RD', asymmetryTest: undefined });
   assert.match(await section(), /lists the amendments/);

@@ -14,6 +14,7 @@ import type { Listed, Study, Table } from './support/meaning.js';
 import { merge } from './support/merging.js';
 import { ask, choice } from './support/outcome-form.js';
 import { computedFromRows, outsideResult } from './support/outside.js';
+import { markProtocol } from './support/protocol.js';
 import { republish } from './support/publishing.js';
 import { cells, complete, exported, flatten, type Tree } from './support/results.js';
 import { Review } from './support/review.js';
@@ -603,6 +604,7 @@ async function linkedExclusion(more: (other: string) => object[] = () => []) {
 
 test('two exclusions keep their reasons through a link and a save, which is no amendment', async () => {
   const { made, id, exclusions, unlink } = await linkedExclusion((studyId) => [{ studyId, reason: 'Wrong dose' }]);
+  await markProtocol(made.review);
   await update(made, id, { name: 'Deaths' });
   assert.match((await pooled(made.review, id)).studies[1]!.explanation!, /Wrong dose/);
   await unlink();

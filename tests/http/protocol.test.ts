@@ -8,6 +8,7 @@ import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
 import { importCsv } from './support/flow.js';
 import { ctl, dataOf } from './support/integrity.js';
+import { markProtocol } from './support/protocol.js';
 import { republish, republishProfile } from './support/publishing.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
@@ -109,19 +110,18 @@ test('imports, external steps and stated searches are listed, and keep their det
   await verified(review);
 });
 
-test('criteria and the question are amended only after a vote, and a reason can be added', async () => {
+test('criteria and the question are amended only after the mark, and a reason can be added', async () => {
   const review = await Review.ready(daemon, 1);
-  const [screening, unused] = [await Screening.add(review, DUAL), await Screening.add(review, DUAL)];
+  const [screening, unstated] = [await Screening.add(review, DUAL), await Screening.add(review, DUAL)];
   await republishProfile(review, screening.profile, { ...DUAL, criteria: 'Adults' });
   await body(state(review, 0, { population: 'Men' }));
   await body(state(review, 1, { population: 'Adults' }));
-  assert.ok(!(await read(review)).questionIsBinding);
-  for (const reviewer of [await review.member('reviewer'), await review.member('reviewer')])
-    await body(screening.decide(reviewer, review.studies[0]!, 'include', { profileVersion: 2 }));
+  await body(screening.decide(await review.member('reviewer'), review.studies[0]!, 'include', { profileVersion: 2 }));
+  assert.ok(!(await read(review)).fixed);
+  assert.ok((await markProtocol(review)).fixed);
   assert.deepEqual(await summaries(review), []);
-  assert.ok((await read(review)).questionIsBinding);
 
-  await republishProfile(review, unused.profile, { ...DUAL, criteria: 'Trials' });
+  await republishProfile(review, unstated.profile, { ...DUAL, criteria: 'Trials' });
   await republishProfile(review, screening.profile, { ...DUAL, criteria: 'Adults\nIn English' });
   await body(state(review, 2, { population: 'People', comparator: 'Placebo' }));
   assert.deepEqual(await summaries(review), [
@@ -135,7 +135,7 @@ test('criteria and the question are amended only after a vote, and a reason can 
   assert.deepEqual([added, reason, reasonVersion], ['In English', 'No translator', 1]);
 });
 
-test('outcomes and analyses are amended after the first saved form, however long their history', async () => {
+test('outcomes and analyses are amended after the mark, however long their history', async () => {
   const review = await Review.create(daemon);
   const listing = (...labels: string[]): Schemas['QuestionInput'][] => [
     { id: 'done', label: 'Done', kind: 'boolean' },
@@ -154,7 +154,6 @@ test('outcomes and analyses are amended after the first saved form, however long
   const definition = { name: 'Falls', formId: review.form, outcomes: ['falls'], times: [''], measure: 'rate' };
   const { id } = await body(post(review, 'analyses', { definition }));
   await chooseMethods(review, {});
-  const reviewer = await review.member('reviewer');
   const stored = (await body(review.admin.get(`${review.path}/analyses`))).items[0].definition;
   const cleared = { hartungKnapp: null, exclusions: null, subgroupsWithin: null };
   let baseVersion = 1;
@@ -163,26 +162,15 @@ test('outcomes and analyses are amended after the first saved form, however long
       post(review, `analyses/${id}`, { baseVersion: baseVersion++, definition: { ...cleared, ...stored, ...changes } }),
     );
   for (let count = 0; count < 220; count++) await update({ hartungKnapp: count % 2 === 0 });
-  await body(reviewer.post(`${review.session(review.studies[0]!)}/save`, review.body({ done: true })));
+  await markProtocol(review);
   assert.deepEqual(await summaries(review), []);
 
   await update({ name: 'All falls' });
   await update({ model: 'inverseVariance' });
-  await body(post(review, 'analyses', { definition: { ...definition, name: 'More' } }));
   await republish(review, listing('falls', 'deaths'));
   const [changed, outcomes, ...others] = await summaries(review);
   assert.deepEqual([changed, others], ['The analysis “Falls” was changed in its statistical model.', []]);
   assert.match(outcomes!, /^Outcomes were added to the form/);
-});
-
-test('a saved form binds the question, although nobody has voted', async () => {
-  const review = await Review.ready(daemon, 1);
-  await body(state(review, 0, { population: 'Men' }));
-  assert.ok(!(await read(review)).questionIsBinding);
-  await body((await review.member('reviewer')).post(`${review.session()}/save`, review.body({ randomised: true })));
-  assert.ok((await read(review)).questionIsBinding);
-  await body(state(review, 1, { population: 'Adults' }));
-  assert.deepEqual(await summaries(review), ["The review's population was changed."]);
 });
 
 test('an amendment names a subgroup that was added', async () => {
@@ -206,7 +194,7 @@ test('an amendment names a subgroup that was added', async () => {
   await review.addForm({ target: 1 }, listing('Men'));
   await review.addStudies([{ title: 'A' }]);
   const { id } = await body(post(review, 'analyses', { definition: definitionWith('Men') }));
-  await body((await review.member('reviewer')).post(`${review.session()}/save`, review.body({ done: true })));
+  await markProtocol(review);
   await redefine(review, id, definitionWith('Men', 'Women'));
   await republish(review, listing('Men', 'Women'));
   const { amendments } = await body(review.admin.get(`${review.path}/protocol`));
@@ -216,28 +204,8 @@ test('an amendment names a subgroup that was added', async () => {
   );
 });
 
-test('under strict blinding, an amendment does not reveal that a colleague included a study', async () => {
-  const review = await Review.blinded(daemon);
-  await review.addForm({ target: 1 });
-  const screening = await Screening.add(review, DUAL, { formId: review.form });
-  await review.addStudies([{ title: 'A' }]);
-  const [ada, ben, study] = [await review.member('reviewer'), await review.member('reviewer'), review.studies[0]!];
-  const definition = { name: 'Falls', formId: review.form, outcomes: ['falls'], times: [''], measure: 'rate' };
-  const { id } = await body(post(review, 'analyses', { definition }));
-  await body(screening.decide(ada, study, 'include'));
-  await body(
-    ada.post(`${review.session(study)}/save`, { ...review.body({ randomised: true }), stage: screening.stage }),
-  );
-  await body(post(review, `analyses/${id}/delete`, { baseVersion: 1 }));
-  assert.deepEqual(await summaries(review), []);
-  await body(screening.decide(ben, study, 'include'));
-  assert.deepEqual(await summaries(review), ['The analysis “Falls” was removed.']);
-});
-
 test('evidencectl shows and edits the protocol', async () => {
   const review = await Review.ready(daemon, 1);
-  const screening = await Screening.add(review, DUAL);
-  await body(screening.decide(await review.member('reviewer'), review.studies[0]!, 'include'));
   const { id } = await importCsv(review, 'title\nB\n', '?source=Embase');
   const file = `${dataOf(daemon)}-protocol.txt`;
   const token = `${dataOf(daemon)}-protocol.token`;
@@ -248,6 +216,7 @@ test('evidencectl shows and edits the protocol', async () => {
   for (const question of ['Does it work?', 'Does it harm?']) {
     writeFileSync(file, JSON.stringify({ ...JSON.parse(run(['show', '--json'])), statements: { question } }));
     run(['set', file]);
+    if (question.includes('work')) await markProtocol(review);
   }
   assert.match(run(['set', file], 3), /StaleBase/);
   writeFileSync(file, DETAILS.strategy);

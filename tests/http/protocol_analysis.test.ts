@@ -6,6 +6,7 @@ import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { counts, hazardRatio, means, Meanings, type Listed, type Study, type Table } from './support/meaning.js';
+import { markProtocol } from './support/protocol.js';
 
 let daemon: Daemon;
 before(async () => (daemon = await Daemon.start()));
@@ -186,11 +187,12 @@ test('an analysis that was planned earlier names the two sides', async () => {
   assert.deepEqual([intervention, ...rows.map((row) => row.intervention!.events)], ['Gliflozins', '11', '2']);
 });
 
-test('the protocol counts as planned only an analysis from before the first extraction', async () => {
+test('the protocol counts as planned only an analysis from before its mark', async () => {
   const made = await Meanings.of(daemon, OUTCOMES, []);
   await made.sortArms(['Dapagliflozin'], ['Matching placebo']);
   const early = await made.analyse('Death', 'RR');
   await made.add(THREE.slice(1, 2));
+  await markProtocol(made.review);
   await made.analyse('Pain', 'MD');
   assert.deepEqual((await made.get('protocol')).plannedAnalysisIds, [early]);
 });

@@ -10,6 +10,7 @@ import { judgement, seen, summaryOf } from './support/grade.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { manuscriptOf, partsOf, textOf, type Manuscript } from './support/manuscript.js';
 import { reviewOf } from './support/outcome-form.js';
+import { markProtocol } from './support/protocol.js';
 import { read } from './support/publishing.js';
 import { Review } from './support/review.js';
 import { importFile, revManFile } from './support/revman.js';
@@ -135,10 +136,10 @@ test('only main analyses are proposed for the summary of findings, and no update
   assert.equal(unknown.status, 400);
   assert.match(unknown.text, /role/);
 
-  const { amendments } = await read(review, '/protocol');
+  await markProtocol(review);
   await body(update({ role: null }));
   assert.deepEqual(await proposed(), [main, common]);
-  assert.deepEqual((await read(review, '/protocol')).amendments, amendments, 'a role is no amendment');
+  assert.deepEqual((await read(review, '/protocol')).amendments, [], 'a role is no amendment');
 });
 
 test('a further analysis is not said to share a method that it lacks', async () => {
@@ -196,6 +197,7 @@ async function imported(path: string) {
 const soreThroat = testData('reviews/sore-throat.rm5');
 test('choosing a published review’s own model is no amendment', { skip: soreThroat.skip }, async () => {
   const { review } = await imported(soreThroat.path);
+  await markProtocol(review);
   async function amendments() {
     const protocol: Schemas['Protocol'] = await body(review.admin.get(`${review.path}/protocol`));
     return protocol.amendments.map(({ summary }) => summary);
@@ -203,7 +205,7 @@ test('choosing a published review’s own model is no amendment', { skip: soreTh
   await chooseMethods(review, { model: 'derSimonianLaird', beggTest: true });
   assert.deepEqual(await amendments(), []);
   await chooseMethods(review, { model: 'reml' }, true);
-  assert.deepEqual(await amendments(), ['The statistical methods were changed.']);
+  assert.deepEqual(await amendments(), ['The statistical methods of several analyses were changed together.']);
 
   const { id } = (await body(review.admin.get(`${review.path}/analyses`))).items[0]!;
   const { event } = await redefine(review, id, { event: { name: 'sore throat', is: 'unwanted' } });

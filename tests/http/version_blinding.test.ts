@@ -86,10 +86,10 @@ test('a reconciler who becomes a reviewer no longer gets the cached version', as
   assert.equal((await get(cy, `versions/${version}/content`)).json.reason, 'blinded');
 });
 
-test('a blinded author reads her own version, which lacks the amendment', async () => {
+test('a blinded author reads her own version', async () => {
   const { review, ada, get } = await hiddenVote(daemon, 'include');
   const { id } = await body(ada.post(`${review.path}/versions`, { name: 'Mine' }));
-  assert.doesNotMatch(JSON.stringify(await body(get(ada, `versions/${id}/content`))), AMENDMENT);
+  assert.match(JSON.stringify(await body(get(ada, `versions/${id}/content`))), AMENDMENT);
 });
 
 test('after a version, the changes list the amendment for everybody, whatever the vote', async () => {
@@ -101,20 +101,20 @@ test('after a version, the changes list the amendment for everybody, whatever th
   }
 });
 
-test('the amendment and the versions follow the vote through a merge and a split', async () => {
+test('the versions follow the vote through a merge and a split', async () => {
   const { review, screening, study, ada, version, get, post } = await hiddenVote(daemon, 'include');
   await review.addStudies([{ title: 'Heparin' }]);
   const primary = review.studies[1]!;
   await merge(review, study, primary);
   const merged = await post('versions', { name: 'Merged' });
-  const paths = ['protocol', `versions/${version}/content`, `versions/${merged.id}/content`];
+  const paths = [`versions/${version}/content`, `versions/${merged.id}/content`];
   const shown = () => Promise.all(paths.map(async (path) => AMENDMENT.test((await get(ada, path)).text)));
-  assert.deepEqual(await shown(), [false, false, false]);
+  assert.deepEqual(await shown(), [false, false]);
   await split(review, study);
-  assert.deepEqual(await shown(), [false, false, false]);
+  assert.deepEqual(await shown(), [false, false]);
   await merge(review, study, primary);
   await body(screening.decide(ada, primary, 'include'));
-  assert.deepEqual(await shown(), [true, true, true]);
+  assert.deepEqual(await shown(), [true, true]);
 });
 
 test('in a stage without a form, a version is hidden once its agreement counts hidden votes', async () => {

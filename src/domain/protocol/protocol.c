@@ -13,6 +13,10 @@ evd_uuid evd_protocol_entry_id(evd_uuid project, evd_uuid subject, int64_t seq) 
     return evd_made_id("protocolEntry", project, subject, (uint64_t)seq);
 }
 
+evd_uuid evd_protocol_mark_subject(void) {
+    return evd_uuid_derive("protocolMark", NULL, 0);
+}
+
 const struct evd_protocol_subject *evd_protocol_subject_find(const struct evd_protocol_head *head, evd_uuid subject) {
     for (size_t i = 0; head != NULL && i < head->subjects.count; i++)
         if (evd_uuid_equal(head->subjects.items[i].id, subject)) return &head->subjects.items[i];
@@ -55,6 +59,18 @@ void evd_protocol_entry_check(const struct evd_protocol_entry *entry, struct evd
     if (stated != NULL && stated->has_no_protocol && is_given(stated->location))
         evd_errors_note(errors, EVD_TEXT("/statements/noProtocol"), EVD_ERROR_PROTOCOL_AND_NONE);
     if (entry->search != NULL && entry->search->date.size_bytes > 0) check_date(entry->search->date, entry->at, errors);
+    /* A later entry repeats the date, perhaps on a daemon whose clock is behind. */
+    if (entry->mark != NULL && entry->mark->action.value == EVD_PROTOCOL_MARKED &&
+        entry->mark->registered_at > entry->at)
+        evd_errors_note(errors, EVD_TEXT("/registeredAt"), EVD_ERROR_MARK_IN_FUTURE);
+}
+
+bool evd_protocol_entry_fits_mark(const struct evd_protocol_entry *entry) {
+    const struct evd_protocol_mark *mark = entry->mark;
+    if (!evd_uuid_equal(entry->subject, evd_protocol_mark_subject())) return mark == NULL;
+    if (mark == NULL) return false;
+    if (mark->action.value == EVD_PROTOCOL_CONFIRMED) return true;
+    return mark->confirmed == 0 && (mark->registered_at != 0) == (mark->action.value == EVD_PROTOCOL_MARKED);
 }
 
 /* Searches. */

@@ -198,7 +198,7 @@ story('hazard ratios, associations and single groups are planned', async () => {
   await click(page, 'Edit the outcomes');
   await field(page, 1, 'Outcome').fill('Overall survival');
   await save(page);
-  await sees(card(page, 'Planned analyses'), 'Overall survival');
+  await sees(card(page, 'Methods and analyses'), 'Overall survival');
   assert.equal((await planned())[0], 'Overall survival HR');
 });
 

@@ -1,6 +1,7 @@
-// A stage that screens and extracts, in which Ben's vote decides whether a change to the plan is an amendment.
+// A stage that screens and extracts, in which releases let Ben's vote decide whether a change to the plan is an amendment.
 import type { Caller } from './caller.js';
 import type { Daemon } from './daemon.js';
+import { markProtocol } from './protocol.js';
 import { settled } from './publishing.js';
 import { Review } from './review.js';
 import { body, Screening } from './screening.js';
@@ -9,7 +10,7 @@ export const AMENDMENT = /The analysis “Falls” was removed/;
 
 /**
  * The lead sees all work, and saves a version after the vote. Ada is blinded. With `hasEarlier`, a version also
- * precedes the vote, so that the change is an amendment whatever Ben did.
+ * precedes the vote.
  */
 export async function hiddenVote(daemon: Daemon, verdict: 'include' | 'exclude', { hasEarlier = false } = {}) {
   const review = await Review.create(daemon);
@@ -24,6 +25,7 @@ export async function hiddenVote(daemon: Daemon, verdict: 'include' | 'exclude',
   const ben = await review.member('reviewer');
   const definition = { name: 'Falls', formId: review.form, outcomes: ['falls'], times: [''], measure: 'rate' };
   const analysis = await post('analyses', { definition });
+  if (!daemon.released) await markProtocol(review);
   const earlier: string | undefined = hasEarlier ? (await post('versions', { name: 'Earlier' })).id : undefined;
 
   await body(screening.decide(ben, study, verdict));

@@ -1,7 +1,7 @@
 // The audit log in words. Pure.
 import type { Schemas } from '@evidenced/client';
 import { AUDIT_LABELS } from './audit-labels';
-import { words } from './format';
+import { dateTime, words } from './format';
 
 export type AuditEntry = Schemas['AuditEntry'];
 
@@ -17,6 +17,7 @@ type Request = {
   awaitsConfirmation?: boolean;
   enrolled?: boolean;
   mainReportId?: string;
+  registeredAt?: string;
   stage?: string;
   study?: string;
   wholeProject?: boolean;
@@ -38,11 +39,12 @@ export const askedFor = (entry: AuditEntry): Pick<Request, 'stage' | 'study'> =>
 
 /** Null for a check or a preview. */
 export function actionOf(entry: AuditEntry): string | null {
-  const { dryRun, enrolled, awaitsConfirmation } = requestOf(entry);
+  const { dryRun, enrolled, awaitsConfirmation, registeredAt } = requestOf(entry);
   if (String(dryRun) === 'true') return null;
   if (entry.command === 'SetEnrolment') return enrolled ? 'Unarchived the project' : 'Archived the project';
   if (awaitsConfirmation) return 'Asked to continue a member’s work';
   const action = AUDIT_LABELS[entry.command];
+  if (entry.command === 'MarkProtocol' && registeredAt) return `${action} as of ${dateTime(registeredAt)}`;
   return action === undefined ? words(entry.command) : action;
 }
 

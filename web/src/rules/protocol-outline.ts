@@ -11,6 +11,7 @@ import {
   scopeFields,
   type TextField,
 } from './protocol';
+import { amendmentGaps } from './protocol-history';
 
 type Stored = Schemas['ProtocolStatements'];
 
@@ -135,7 +136,7 @@ function outcomeGaps({ protocol, forms, analyses = [] }: Sources): number {
 /** The sections that this reader gets, in order. A scoping review needs neither outcomes nor analyses. */
 export function outlineOf(sources: Sources): OutlineItem[] {
   const { protocol, profiles, forms, analyses } = sources;
-  const { statements, searches, amendments } = protocol;
+  const { statements, searches } = protocol;
   const isScoping = statements.kind === 'scoping';
   const gapsIn = (all: Statement[]) => all.filter(({ gap }) => gap).length;
   const gaps: Record<SectionId, number | undefined> = {
@@ -146,7 +147,7 @@ export function outlineOf(sources: Sources): OutlineItem[] {
     methods: !analyses || (isScoping && analyses.length === 0) ? undefined : 0,
     registration: gapsIn(registrationOf(statements)),
     declarations: gapsIn(declarationsOf(statements)),
-    amendments: analyses && amendments.filter(({ reason }) => !reason).length,
+    amendments: analyses && amendmentGaps(protocol),
   };
   return Object.entries(gaps).flatMap(([id, count]) =>
     count === undefined ? [] : { id: id as SectionId, gaps: count },

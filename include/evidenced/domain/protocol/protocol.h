@@ -7,14 +7,20 @@
 
 evd_uuid evd_protocol_entry_id(evd_uuid project, evd_uuid subject, int64_t seq);
 
+/** The subject whose entries are the history of the mark. */
+evd_uuid evd_protocol_mark_subject(void);
+
 /** NULL if the subject has no entry. `head` may be NULL. */
 const struct evd_protocol_subject *evd_protocol_subject_find(const struct evd_protocol_head *head, evd_uuid subject);
 
 /** The bytes of its texts, which count towards EVD_LIMIT_PROTOCOL_BYTES. */
 int64_t evd_protocol_entry_size(const struct evd_protocol_entry *entry);
 
-/** Notes statements that contradict each other, and a search date that does not exist or is after the entry. */
+/** Notes statements that contradict each other, a search date that does not exist, and a date after the entry. */
 void evd_protocol_entry_check(const struct evd_protocol_entry *entry, struct evd_errors *errors);
+
+/** Does it have a mark exactly if it is the mark's entry, and has that the members of its action? */
+bool evd_protocol_entry_fits_mark(const struct evd_protocol_entry *entry);
 
 /** Does the step count records that a search of a named source found? */
 bool evd_step_has_search(const struct evd_external_step *step);

@@ -1,4 +1,4 @@
-/* The protocol as it is read: the authors' statements, the searches and the amendments. */
+/* The protocol as it is read: the authors' statements, the searches, the amendments and the history. */
 #ifndef EVIDENCED_DOMAIN_PROTOCOL_VIEWS_H
 #define EVIDENCED_DOMAIN_PROTOCOL_VIEWS_H
 

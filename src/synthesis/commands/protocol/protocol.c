@@ -3,8 +3,10 @@
 
 #include "commands/support.h"
 #include "evidenced/base/array.h"
+#include "evidenced/domain/as_of.h"
 #include "evidenced/domain/protocol/protocol.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/protocol_write.h"
@@ -175,23 +177,81 @@ static void explain_amendment_read(struct evd_call *call) {
     edit->refusal = evd_not_found("This project has no such amendment.");
 }
 
-#define EDIT(id, command_name, subpath, ...)                                                                           \
+/* The mark. Setting or withdrawing it changes what an amendment is, so either ends a confirmation. */
+
+static struct edit *mark_begin(struct evd_call *call, int64_t base_version, enum evd_mark_action action) {
+    struct edit *edit = edit_begin(call, "protocol", base_version);
+    edit->entry.subject = evd_protocol_mark_subject();
+    edit->entry.mark = EVD_NEW(evd_call_arena(call), struct evd_protocol_mark);
+    edit->entry.mark->action = evd_name_of(action);
+    return edit;
+}
+
+/* NULL if no such version of the mark exists, so that the request is stale unless it is the first. Fetches. */
+static const struct evd_protocol_mark *read_mark(struct evd_call *call, int64_t version) {
+    const struct evd_protocol_entry *entry;
+    EVD_WANT(call, PROTOCOL_ENTRY, evd_protocol_entry_id(call->ids.project, evd_protocol_mark_subject(), version),
+             &entry);
+    evd_reader_fetch(call);
+    return entry == NULL ? NULL : entry->mark;
+}
+
+static void mark_protocol_read(struct evd_call *call) {
+    const struct evd_mark_protocol_request *request = call->request;
+    struct edit *edit = mark_begin(call, request->base_version, EVD_PROTOCOL_MARKED);
+    const struct evd_project *project;
+    EVD_WANT(call, PROJECT, call->ids.project, &project);
+    evd_reader_fetch(call);
+    edit->entry.mark->registered_at = request->registered_at != 0 ? request->registered_at : call->now_ms;
+    /* Such a mark would fix an empty protocol, of which nothing is ever an amendment. */
+    if (request->registered_at != 0 && project != NULL && request->registered_at < project->created_at)
+        edit->refusal = evd_invalid(call, "/registeredAt", EVD_ERROR_MARK_BEFORE_PROJECT);
+}
+
+static void withdraw_protocol_mark_read(struct evd_call *call) {
+    const struct evd_withdraw_protocol_mark_request *request = call->request;
+    struct edit *edit = mark_begin(call, request->base_version, EVD_PROTOCOL_UNMARKED);
+    const struct evd_protocol_mark *base = read_mark(call, request->base_version);
+    const struct evd_protocol_subject *stored = evd_protocol_subject_find(edit->head, edit->entry.subject);
+    const bool is_current = request->base_version == (stored == NULL ? 0 : stored->seq);
+    if (is_current && (base == NULL || base->registered_at == 0))
+        edit->refusal = evd_not_found("The protocol is not marked as registered.");
+}
+
+static void confirm_amendments_read(struct evd_call *call) {
+    const struct evd_confirm_amendments_request *request = call->request;
+    struct edit *edit = mark_begin(call, request->base_version, EVD_PROTOCOL_CONFIRMED);
+    const struct evd_protocol_mark *base = read_mark(call, request->base_version);
+    const evd_stamp now = evd_as_of_time(call->now_ms); /* nobody has seen a later change */
+    edit->entry.mark->registered_at = base == NULL ? 0 : base->registered_at;
+    edit->entry.mark->confirmed = request->history_stamp < now ? request->history_stamp : now;
+}
+
+#define EDIT(id, command_name, subpath, needed_level, ...)                                                             \
     const struct evd_command evd_command_##id = {                                                                      \
         EVD_DEFINITION_COMMAND(command_name, "/protocol" subpath, id##_request, record_receipt),                       \
-        .outcomes = EVD_OUTCOMES(__VA_ARGS__), .read = id##_read, .refuse = edit_refuse, .derive = edit_derive}
+        .level = (needed_level),                                                                                       \
+        .outcomes = EVD_OUTCOMES(__VA_ARGS__),                                                                         \
+        .read = id##_read,                                                                                             \
+        .refuse = edit_refuse,                                                                                         \
+        .derive = edit_derive}
 #define REFUSALS EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED
 
-EDIT(set_protocol, "SetProtocol", "", REFUSALS, EVD_VALIDATION_FAILED, EVD_REFUSED);
-EDIT(describe_search, "DescribeSearch", "/searches", REFUSALS, EVD_VALIDATION_FAILED);
-EDIT(explain_amendment, "ExplainAmendment", "/reasons", REFUSALS);
+EDIT(set_protocol, "SetProtocol", "", 0, REFUSALS, EVD_VALIDATION_FAILED, EVD_REFUSED);
+EDIT(describe_search, "DescribeSearch", "/searches", 0, REFUSALS, EVD_VALIDATION_FAILED);
+EDIT(explain_amendment, "ExplainAmendment", "/reasons", 0, REFUSALS);
+EDIT(mark_protocol, "MarkProtocol", "/mark", EVD_LEVEL_SAFE_DEFAULTS, REFUSALS, EVD_VALIDATION_FAILED);
+EDIT(withdraw_protocol_mark, "WithdrawProtocolMark", "/mark/withdraw", EVD_LEVEL_SAFE_DEFAULTS, REFUSALS);
+EDIT(confirm_amendments, "ConfirmAmendments", "/confirmation", EVD_LEVEL_SAFE_DEFAULTS, REFUSALS);
 
-/* The view. */
+/* The views. */
 
 static const struct evd_parameter statements_only = {.name = "statementsOnly", .kind = EVD_PARAMETER_FLAG};
 
 struct view {
     struct evd_outcome outcome;
     struct evd_protocol protocol;
+    struct evd_protocol_history history;
 };
 
 static void view_read(struct evd_call *call) {
@@ -201,7 +261,7 @@ static void view_read(struct evd_call *call) {
     evd_reader_fetch(call);
     bool has_lists =
         evd_authority_has(call->membership, EVD_CAN_EXPORT) && evd_call_argument(call, &statements_only).number == 0;
-    unsigned parts = has_lists ? EVD_PROTOCOL_ALL | EVD_PROTOCOL_BINDING : EVD_PROTOCOL_STATEMENTS;
+    unsigned parts = has_lists ? EVD_PROTOCOL_ALL : EVD_PROTOCOL_STATEMENTS;
     view->outcome = evd_protocol_read(call, UINT64_MAX, parts, &view->protocol);
 }
 
@@ -222,4 +282,25 @@ const struct evd_command evd_command_get_protocol = {
     .read = view_read,
     .refuse = view_refuse,
     .derive = view_derive,
+};
+
+static void history_read(struct evd_call *call) {
+    struct view *view = EVD_CALL_STATE(call, view);
+    evd_reader_fetch(call);
+    /* The runtime checks the role only after this hook. */
+    if (evd_authority_has(call->membership, call->command->needs))
+        view->outcome = evd_protocol_history_read(call, &view->history);
+}
+
+static void history_derive(struct evd_call *call) {
+    const struct view *view = call->state;
+    evd_call_receipt(call, &evd_type_protocol_history, &view->history);
+}
+
+const struct evd_command evd_command_get_protocol_history = {
+    EVD_VIEW("GetProtocolHistory", "/v1/projects/{project}/protocol/history", EVD_CAN_EXPORT),
+    .answer = &evd_type_protocol_history,
+    .read = history_read,
+    .refuse = view_refuse,
+    .derive = history_derive,
 };

@@ -27,47 +27,50 @@ static const char *label_of(const char *name, struct evd_arena *arena) {
     return evd_text_print(arena, "%s: ", evd_review_capitalised(name, arena)).bytes;
 }
 
+static void add_question_sentence(struct evd_buffer *out, const char **names, size_t count, const char *verb) {
+    if (count == 0) return;
+    evd_lines_separate(out, " ");
+    evd_buffer_print(out, "The review's ");
+    evd_list_write(out, names, count);
+    evd_buffer_print(out, " %s %s.", count == 1 ? "was" : "were", verb);
+}
+
 struct evd_protocol_change evd_question_change(const struct evd_protocol_entry *before,
-                                               const struct evd_protocol_entry *after, unsigned *stated,
+                                               const struct evd_protocol_entry *after, enum evd_compared_parts parts,
                                                struct evd_arena *arena) {
-    assert(before->statements != NULL && after->statements != NULL);
-    const struct evd_protocol_statements *was = before->statements, *is = after->statements;
+    static const struct evd_protocol_statements none;
+    const struct evd_protocol_statements *was = before == NULL ? &none : before->statements, *is = after->statements;
+    assert(was != NULL && is != NULL);
     const struct evd_review_words words = evd_review_words_of((struct evd_review_scope){.kind = is->kind.value});
     const struct {
         const char *name;
         struct evd_text was, is;
-    } parts[] = {{"question", was->question, is->question},
-                 {"population", was->population, is->population},
-                 {words.elements[0], was->intervention, is->intervention},
-                 {words.elements[1], was->comparator, is->comparator},
-                 {"kind of question", kind_text(was), kind_text(is)},
-                 {"kind of subjects", evd_name_text(&evd_names_review_subjects, was->subjects),
-                  evd_name_text(&evd_names_review_subjects, is->subjects)}};
+    } elements[] = {{"question", was->question, is->question},
+                    {"population", was->population, is->population},
+                    {words.elements[0], was->intervention, is->intervention},
+                    {words.elements[1], was->comparator, is->comparator},
+                    {"kind of question", kind_text(was), kind_text(is)},
+                    {"kind of subjects", evd_name_text(&evd_names_review_subjects, was->subjects),
+                     evd_name_text(&evd_names_review_subjects, is->subjects)}};
     struct evd_change_text wording = evd_change_text_new(arena);
-    enum { PART_COUNT = EVD_COUNT_OF(parts) };
-    const char *changed[PART_COUNT];
-    struct evd_text found[PART_COUNT], left[PART_COUNT];
-    size_t count = 0;
-    for (size_t i = 0; i < PART_COUNT; i++) {
-        const struct evd_text old = evd_text_trim(parts[i].was), new = evd_text_trim(parts[i].is);
-        if (old.size_bytes > 0) *stated |= 1U << i;
-        found[i] = old;
-        left[i] = (*stated & 1U << i) == 0 ? old : new;
-        if (evd_text_equal(old, left[i])) continue;
+    enum { ELEMENT_COUNT = EVD_COUNT_OF(elements) };
+    const char *changed[ELEMENT_COUNT], *filled[ELEMENT_COUNT];
+    size_t changed_count = 0, filled_count = 0;
+    for (size_t i = 0; i < ELEMENT_COUNT; i++) {
+        const struct evd_text old = evd_text_trim(elements[i].was), new = evd_text_trim(elements[i].is);
+        if (evd_text_equal(old, new) || (old.size_bytes == 0 && parts == EVD_STATED_PARTS)) continue;
         wording.settings |= 1U << i;
-        changed[count++] = parts[i].name;
-        evd_lines_add(&wording.before, label_of(parts[i].name, arena), old);
-        evd_lines_add(&wording.after, label_of(parts[i].name, arena), new);
+        if (old.size_bytes == 0) {
+            wording.filled |= 1U << i;
+            filled[filled_count++] = elements[i].name;
+        } else
+            changed[changed_count++] = elements[i].name;
+        evd_lines_add(&wording.before, label_of(elements[i].name, arena), old);
+        evd_lines_add(&wording.after, label_of(elements[i].name, arena), new);
     }
-    if (count > 0) {
-        evd_buffer_print(&wording.summary, "The review's ");
-        evd_list_write(&wording.summary, changed, count);
-        evd_buffer_print(&wording.summary, " %s changed.", count == 1 ? "was" : "were");
-    }
-    struct evd_protocol_change change = evd_change_of(EVD_AMENDED_QUESTION, &after->base, after->subject, &wording);
-    change.finds = evd_uuid_derive("question", found, PART_COUNT);
-    change.leaves = evd_uuid_derive("question", left, PART_COUNT);
-    return change;
+    add_question_sentence(&wording.summary, changed, changed_count, "changed");
+    add_question_sentence(&wording.summary, filled, filled_count, "stated");
+    return evd_change_of(EVD_AMENDED_QUESTION, &after->base, after->subject, &wording);
 }
 
 /* The criteria. */
@@ -81,22 +84,27 @@ static struct evd_texts reason_lines(const struct evd_profile_definition *defini
 
 struct evd_protocol_change evd_criteria_change(const struct evd_profile_version *before,
                                                const struct evd_profile_version *after, struct evd_text name,
-                                               struct evd_arena *arena) {
-    assert(before->definition != NULL && after->definition != NULL);
+                                               enum evd_compared_parts parts, struct evd_arena *arena) {
+    static const struct evd_profile_definition none;
+    const struct evd_profile_definition *was = before == NULL ? &none : before->definition, *is = after->definition;
+    assert(was != NULL && is != NULL);
     struct evd_change_text wording = evd_change_text_new(arena);
+    const struct evd_texts old = evd_typed_lines(was->criteria, arena), new = evd_typed_lines(is->criteria, arena);
+    const bool is_first = old.count == 0 && (new.count > 0 || was->reasons.count == 0);
+    if (is_first && parts == EVD_STATED_PARTS) return (struct evd_protocol_change){0};
     const char *changed[2];
     size_t count = 0;
-    const bool has_criteria = evd_change_text_compare(&wording, evd_typed_lines(before->definition->criteria, arena),
-                                                      evd_typed_lines(after->definition->criteria, arena));
-    const bool has_reasons = evd_change_text_compare(&wording, reason_lines(before->definition, arena),
-                                                     reason_lines(after->definition, arena));
+    const bool has_criteria = evd_change_text_compare(&wording, old, new);
+    const bool has_reasons = evd_change_text_compare(&wording, reason_lines(was, arena), reason_lines(is, arena));
     if (has_criteria) changed[count++] = "criteria";
     if (has_reasons) changed[count++] = "reasons for exclusion";
     wording.settings = (has_criteria ? 1U : 0) | (has_reasons ? 2U : 0);
+    wording.filled = is_first ? wording.settings : 0;
     if (count > 0) {
         evd_buffer_print(&wording.summary, "The ");
         evd_list_write(&wording.summary, changed, count);
-        evd_buffer_print(&wording.summary, " of “" EVD_TEXT_FMT "” were changed.", EVD_TEXT_ARG(name));
+        evd_buffer_print(&wording.summary, " of “" EVD_TEXT_FMT "” were %s.", EVD_TEXT_ARG(name),
+                         is_first ? "stated" : "changed");
     }
     return evd_change_of(EVD_AMENDED_CRITERIA, &after->base, after->profile, &wording);
 }
@@ -183,21 +191,8 @@ static struct evd_texts outcome_lines(const struct evd_form_version *version, co
     return evd_lines_items(&out);
 }
 
-static evd_uuid option_key(const struct evd_question *question, const struct evd_question_option *option) {
-    return evd_uuid_derive("option", (struct evd_text[]){question->id, option->id}, 2);
-}
-
-void evd_imported_labels_add(struct evd_uuid_map *labels, const struct evd_form_version *version) {
-    for (size_t i = 0; i < version->questions.count; i++) {
-        const struct evd_question *question = &version->questions.items[i];
-        for (size_t at = 0; question->measures.value == EVD_MEASURE_LISTED_OUTCOME && at < question->options.count;
-             at++)
-            evd_uuid_map_put(labels, option_key(question, &question->options.items[at]), labels);
-    }
-}
-
 static void add_renamings(struct evd_change_text *wording, const struct evd_form_version *before,
-                          const struct evd_form_version *after, struct evd_imported_labels imported) {
+                          const struct evd_form_version *after) {
     for (size_t i = 0; i < before->questions.count; i++) {
         const struct evd_question *question = &before->questions.items[i];
         for (size_t at = 0; question->measures.value == EVD_MEASURE_LISTED_OUTCOME && at < question->options.count;
@@ -208,9 +203,6 @@ static void add_renamings(struct evd_change_text *wording, const struct evd_form
 
             const struct evd_text was = evd_text_trim(option->label), is = evd_text_trim(became->label);
             if (evd_text_equal(was, is)) continue;
-            const bool is_imported =
-                imported.keys != NULL && evd_uuid_map_get(imported.keys, option_key(question, option)) != NULL;
-            if (is_imported && !imported.is_explained) continue;
             wording->settings |= 1;
             evd_lines_separate(&wording->summary, " ");
             evd_buffer_print(&wording->summary, "The outcome “" EVD_TEXT_FMT "” was renamed “" EVD_TEXT_FMT "”.",
@@ -249,30 +241,23 @@ static struct evd_texts cut_off_lines(const struct evd_form_version *version, co
     return evd_lines_items(&out);
 }
 
-static evd_uuid digest_of(struct evd_texts outcomes, struct evd_texts cut_offs) {
-    evd_uuid digest = evd_uuid_nil();
-    for (size_t i = 0; i < outcomes.count + cut_offs.count; i++) {
-        const struct evd_text parts[] = {evd_uuid_part(&digest),
-                                         i < outcomes.count ? outcomes.items[i] : cut_offs.items[i - outcomes.count]};
-        digest = evd_uuid_derive("outcomes", parts, EVD_COUNT_OF(parts));
-    }
-    return digest;
-}
-
 struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *before,
                                                const struct evd_form_version *after, struct evd_text name,
-                                               struct evd_imported_labels imported, struct evd_arena *arena) {
+                                               enum evd_compared_parts parts, struct evd_arena *arena) {
+    static const struct evd_form_version none;
+    if (before == NULL) before = &none;
     struct evd_change_text wording = evd_change_text_new(arena);
-    const struct evd_texts found = outcome_lines(before, NULL, NULL, arena),
-                           left = outcome_lines(after, before, NULL, arena);
-    if (evd_change_text_compare(&wording, outcome_lines(before, NULL, after, arena), left)) {
+    const struct evd_texts old = outcome_lines(before, NULL, after, arena);
+    if ((old.count > 0 || parts == EVD_ALL_PARTS) &&
+        evd_change_text_compare(&wording, old, outcome_lines(after, before, NULL, arena))) {
+        wording.filled = old.count == 0 ? 1 : 0;
         wording.settings = 1;
         const char *verb = wording.before.text.size_bytes == 0  ? "added to"
                            : wording.after.text.size_bytes == 0 ? "removed from"
                                                                 : "changed in";
         evd_buffer_print(&wording.summary, "Outcomes were %s the form “" EVD_TEXT_FMT "”.", verb, EVD_TEXT_ARG(name));
     }
-    add_renamings(&wording, before, after, imported);
+    add_renamings(&wording, before, after);
     const struct evd_texts cut_offs = cut_off_lines(after, before, after, arena);
     if (evd_change_text_compare(&wording, cut_off_lines(before, after, after, arena), cut_offs)) {
         wording.settings |= 2;
@@ -281,8 +266,5 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
                          "The cut-offs of an appraisal tool were changed in the form “" EVD_TEXT_FMT "”.",
                          EVD_TEXT_ARG(name));
     }
-    struct evd_protocol_change change = evd_change_of(EVD_AMENDED_OUTCOMES, &after->base, after->form, &wording);
-    change.finds = digest_of(found, cut_off_lines(before, before, before, arena));
-    change.leaves = digest_of(left, cut_offs);
-    return change;
+    return evd_change_of(EVD_AMENDED_OUTCOMES, &after->base, after->form, &wording);
 }

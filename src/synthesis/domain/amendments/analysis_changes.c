@@ -100,23 +100,19 @@ static void copy_aspect(struct evd_analysis_definition *to, const struct evd_ana
 #undef COPY
 }
 
-/* The bits of an analysis's settings, after one for each aspect. A switch is tried apart from the rest of its aspect.
- */
-enum { HIGH_RISK = 1 << ASPECT_COUNT, EXISTENCE = HIGH_RISK << 1, SIDE = HIGH_RISK << 2 };
+/* The bit of the direction of benefit, after one for each aspect. */
+enum { SIDE = 1 << ASPECT_COUNT };
 
 /* Of normalised definitions. */
-static unsigned settings_between(const struct evd_analysis_definition *before,
-                                 const struct evd_analysis_definition *after, enum aspect aspect,
-                                 struct evd_arena *arena) {
+static bool differ_in(const struct evd_analysis_definition *before, const struct evd_analysis_definition *after,
+                      enum aspect aspect, struct evd_arena *arena) {
     /* A correlation that comes or goes is a part of that change of model. */
     if (is_correlated(before) != is_correlated(after) && (aspect == MODEL || aspect == CORRELATION))
-        return aspect == MODEL ? 1U << MODEL : 0;
+        return aspect == MODEL;
     struct evd_analysis_definition was = {.measure = evd_name_of(EVD_EFFECT_MD)}, is = was; /* any: it is required */
     copy_aspect(&was, before, aspect);
     copy_aspect(&is, after, aspect);
-    const unsigned settings = was.without_high_risk != is.without_high_risk ? HIGH_RISK : 0;
-    is.without_high_risk = was.without_high_risk;
-    return evd_bson_equal(&evd_type_analysis_definition, &was, &is, arena) ? settings : settings | 1U << aspect;
+    return !evd_bson_equal(&evd_type_analysis_definition, &was, &is, arena);
 }
 
 /* Stating the better side or the event for the first time reverses nothing. */
@@ -163,61 +159,19 @@ static void add_analysis_name(struct evd_buffer *out, const struct evd_analysis_
                          EVD_TEXT_ARG(comparator->name));
 }
 
-static bool has_stated_methods(struct evd_plan_ends ends) {
-    return ends.before->methods != NULL || ends.basis >= EVD_BASIS_PUBLISHED;
-}
-
-/* Stated methods say whether asymmetry is tested, but not for proportions. They need not say how, for ratios. */
-static bool is_test_open(const struct evd_analysis_definition *was, const struct evd_analysis_definition *is,
-                         const struct evd_review_methods *methods) {
-    const int proposed = evd_proposed_asymmetry_test(was, methods).value;
-    return proposed == EVD_ASYMMETRY_UNTESTED || (proposed != 0 && is->asymmetry_test.value != EVD_ASYMMETRY_UNTESTED);
-}
-
-/* Further times only bring in results that would be left out. */
-static bool keeps_times(const struct evd_analysis_definition *was, const struct evd_analysis_definition *is) {
-    return was->window == NULL && is->window == NULL && is->times.count >= was->times.count &&
-           evd_texts_equal(was->times, (struct evd_texts){is->times.items, was->times.count});
-}
-
-/* Did the protocol state what `is` replaces? A default, and what the console proposes, state nothing. */
-static bool was_stated(const struct evd_analysis *earlier, const struct evd_analysis_definition *is, enum aspect aspect,
-                       struct evd_plan_ends ends, struct evd_arena *arena) {
-    const struct evd_review_methods *methods = evd_review_methods_of(ends.before);
-    const struct evd_analysis_definition was = normalised(*earlier->definition),
-                                         blank = normalised((struct evd_analysis_definition){0});
-    const bool follows = has_stated_methods(ends) && evd_analysis_takes_changes(earlier, methods);
-    if (ends.basis == EVD_BASIS_EXPLAINED) return true;
-    if (aspect == CORRELATION) aspect = MODEL;
-    if (aspect == PREDICTION || aspect == CONVERSIONS || (aspect == TIMES && keeps_times(&was, is))) return false;
-    if (aspect == ASYMMETRY) return has_stated_methods(ends) && !is_test_open(&was, is, methods);
-    if ((follows && (aspect == MODEL || aspect == INTERVAL)) || (aspect == TRIM_FILL && methods->trim_fill.value != 0))
-        return true;
-    struct evd_analysis_definition own = was;
-    own.glmm = false;
-    if (aspect == MEASURE) return ends.basis >= EVD_BASIS_PLANNED;
-    return ends.basis >= EVD_BASIS_PLANNED && settings_between(&blank, &own, aspect, arena) != 0;
-}
-
-/* The earlier analysis, with the later one's values wherever a difference is no amendment. */
-static struct evd_analysis_definition as_stated(const struct evd_analysis *earlier,
-                                                const struct evd_analysis_definition *is, struct evd_plan_ends ends,
-                                                struct evd_arena *arena) {
+/* The earlier analysis as the later methods would leave it, because a change of those is an amendment of its own. */
+static struct evd_analysis_definition under_later_methods(const struct evd_analysis *earlier,
+                                                          const struct evd_analysis_definition *is,
+                                                          struct evd_plan_ends ends, struct evd_arena *arena) {
     const struct evd_review_methods *before = evd_review_methods_of(ends.before),
                                     *after = evd_review_methods_of(ends.after);
     const struct evd_analysis_definition was = normalised(*earlier->definition);
-    /* Under the later methods, because a change of those is an amendment of its own. */
     struct evd_analysis_definition stated =
         evd_analysis_takes_changes(earlier, before) ? normalised(evd_definition_following(&was, after)) : was;
     stated.asymmetry_test = evd_asymmetry_test_after(&was, before, after);
-    /* The methods cannot name the GLMM, so their REML stands for both. */
-    if (ends.basis < EVD_BASIS_EXPLAINED && evd_analysis_model(stated.glmm ? is : &stated) == EVD_META_REML)
-        stated.glmm = is->glmm;
-    /* Release 0.8.0 left a GLMM out of a change of the methods, so what has not moved is no change either. */
+    /* A stored plan may have a GLMM that a change of the methods left out. What has not moved is no change. */
     for (enum aspect aspect = 0; aspect < ASPECT_COUNT; aspect++)
-        if (!was_stated(earlier, is, aspect, ends, arena) ||
-            (aspect != CORRELATION && settings_between(&was, is, aspect, arena) == 0))
-            copy_aspect(&stated, is, aspect);
+        if (aspect != CORRELATION && !differ_in(&was, is, aspect, arena)) copy_aspect(&stated, is, aspect);
     return stated;
 }
 
@@ -232,11 +186,11 @@ static void compare_analyses(struct evd_change_text *wording, struct evd_analysi
     const char *changed[ASPECT_COUNT + 1];
     size_t count = 0;
     for (enum aspect aspect = 0; aspect < ASPECT_COUNT; aspect++) {
-        const unsigned settings = settings_between(&before, &after, aspect, arena);
-        if (settings != 0) changed[count++] = aspect_names[aspect];
-        wording->settings |= settings;
+        if (!differ_in(&before, &after, aspect, arena)) continue;
+        changed[count++] = aspect_names[aspect];
+        wording->settings |= 1U << aspect;
     }
-    if (ends.basis >= EVD_BASIS_PLANNED && is_reversed(&before, &after)) {
+    if (is_reversed(&before, &after)) {
         changed[count++] = "direction of benefit";
         wording->settings |= SIDE;
         add_better_side(&wording->before, &before);
@@ -254,34 +208,23 @@ static void compare_analyses(struct evd_change_text *wording, struct evd_analysi
         evd_setting_lines(&after, has_other_arms ? ends.after->sorting : NULL, ends.names, arena));
 }
 
-/* The first choice of methods ends a period, because it states what was only a default. */
-static evd_uuid digest_of(const struct evd_analysis_plan *plan) {
-    return plan->methods == NULL ? evd_uuid_nil() : evd_methods_subject();
-}
-
 static struct evd_protocol_change redefinition(const struct evd_analysis *was, const struct evd_analysis *is,
                                                struct evd_plan_ends ends, struct evd_arena *arena) {
     struct evd_change_text wording = evd_change_text_new(arena);
     const struct evd_analysis_definition after = normalised(*is->definition);
-    compare_analyses(&wording, as_stated(was, &after, ends, arena), after, ends);
-    struct evd_protocol_change change = evd_change_of(EVD_AMENDED_ANALYSIS, &ends.after->base, is->id, &wording);
-    change.leaves_default = ends.before->methods == NULL &&
-                            was->definition->conventions.value != EVD_CONVENTIONS_REVMAN5 &&
-                            evd_analysis_follows(was, evd_review_methods_of(ends.before)) &&
-                            (wording.settings & (1U << TRANSFORMATION | 1U << MODEL | 1U << INTERVAL)) != 0;
-    return change;
+    compare_analyses(&wording, under_later_methods(was, &after, ends, arena), after, ends);
+    return evd_change_of(EVD_AMENDED_ANALYSIS, &ends.after->base, is->id, &wording);
 }
 
 static struct evd_protocol_change arrival_or_removal(const struct evd_analysis *analysis, bool is_added,
                                                      struct evd_plan_ends ends, struct evd_arena *arena) {
     struct evd_change_text wording = evd_change_text_new(arena);
-    if (ends.basis < (is_added ? EVD_BASIS_EXPLAINED : EVD_BASIS_PLANNED)) return (struct evd_protocol_change){0};
-    wording.settings = EXISTENCE;
+    wording.settings = ~0U;
+    wording.filled = is_added ? wording.settings : 0;
     add_analysis_name(&wording.summary, analysis->definition, is_added ? ends.after : ends.before);
     evd_buffer_print(&wording.summary, " was %s.", is_added ? "added" : "removed");
     struct evd_protocol_change change = evd_change_of(EVD_AMENDED_ANALYSIS, &ends.after->base, analysis->id, &wording);
     change.adds_analysis = is_added;
-    change.removes_analysis = !is_added;
     return change;
 }
 
@@ -289,15 +232,9 @@ static struct evd_protocol_change analysis_change(struct evd_plan_ends ends, evd
                                                   struct evd_arena *arena) {
     const struct evd_analysis *was = evd_analysis_find(ends.before, analysis),
                               *is = evd_analysis_find(ends.after, analysis);
-    const struct evd_analysis *either = was != NULL ? was : is;
-    if (either == NULL || (was != NULL && is != NULL && is->version == was->version))
-        return (struct evd_protocol_change){0};
-    struct evd_protocol_change change = was != NULL && is != NULL
-                                            ? redefinition(was, is, ends, arena)
-                                            : arrival_or_removal(either, was == NULL, ends, arena);
-    change.scope = either->definition->form;
-    change.finds = change.leaves = digest_of(ends.before);
-    return change;
+    if (was != NULL && is != NULL && is->version != was->version) return redefinition(was, is, ends, arena);
+    if ((was == NULL) == (is == NULL)) return (struct evd_protocol_change){0};
+    return arrival_or_removal(was != NULL ? was : is, was == NULL, ends, arena);
 }
 
 /* The methods. */
@@ -321,20 +258,20 @@ static struct evd_review_methods methods_before(struct evd_plan_ends ends) {
 }
 
 static struct evd_protocol_change methods_change(struct evd_plan_ends ends, struct evd_arena *arena) {
+    if (ends.after->methods == NULL) return (struct evd_protocol_change){0};
     const struct evd_review_methods before = methods_before(ends);
+    const bool is_first = ends.before->methods == NULL;
+    /* Analyses state the defaults that they use, so a first choice may change those. */
+    const bool was_stated = !is_first || (ends.parts == EVD_STATED_PARTS && ends.before->analyses.count > 0);
     struct evd_change_text wording = evd_change_text_new(arena);
-    if (!has_stated_methods(ends) ||
-        !evd_change_text_compare(&wording, evd_method_lines(&before, arena),
-                                 evd_method_lines(evd_review_methods_of(ends.after), arena)))
+    if ((!was_stated && ends.parts == EVD_STATED_PARTS) ||
+        !evd_change_text_compare(&wording, was_stated ? evd_method_lines(&before, arena) : (struct evd_texts){0},
+                                 evd_method_lines(ends.after->methods, arena)))
         return (struct evd_protocol_change){0};
     wording.settings = 1;
-    evd_buffer_print(&wording.summary, "The statistical methods were changed.");
-    struct evd_protocol_change change =
-        evd_change_of(EVD_AMENDED_ANALYSIS, &ends.after->base, evd_methods_subject(), &wording);
-    change.scope = ends.after->analyses.count > 0 ? ends.after->analyses.items[0].definition->form : evd_uuid_nil();
-    change.leaves_default = ends.before->methods == NULL;
-    change.finds = change.leaves = digest_of(ends.before);
-    return change;
+    wording.filled = is_first ? 1 : 0;
+    evd_buffer_print(&wording.summary, "The statistical methods were %s.", was_stated ? "changed" : "chosen");
+    return evd_change_of(EVD_AMENDED_ANALYSIS, &ends.after->base, evd_methods_subject(), &wording);
 }
 
 struct evd_protocol_change evd_plan_change(struct evd_plan_ends ends, evd_uuid subject, struct evd_arena *arena) {

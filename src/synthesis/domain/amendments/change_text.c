@@ -84,7 +84,7 @@ struct evd_protocol_change evd_change_of(enum evd_amendment_kind kind, const str
                                         .before = shown_lines(&wording->before),
                                         .after = shown_lines(&wording->after),
                                         .settings = wording->settings,
-                                        .scope = kind == EVD_AMENDED_QUESTION ? evd_uuid_nil() : subject};
+                                        .filled = wording->filled};
 }
 
 /* Adds the lines that `other` lacks. */

@@ -22,7 +22,7 @@ struct evd_texts evd_typed_lines(struct evd_text text, struct evd_arena *arena);
 struct evd_change_text {
     struct evd_buffer summary;
     struct evd_lines before, after;
-    unsigned settings;
+    unsigned settings, filled; /* as in evd_protocol_change */
 };
 
 struct evd_change_text evd_change_text_new(struct evd_arena *arena);

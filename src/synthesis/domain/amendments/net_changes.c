@@ -6,32 +6,33 @@
 #include <assert.h>
 #include <stdlib.h>
 
-/* Only a choice of methods changes more analyses at once. */
+/* Only a choice of methods or an import changes more analyses at once. */
 enum { MOST_JOINED_SENTENCES = 3 };
 
 struct run {
     struct evd_plan_history history;
-    struct evd_net_changes net;
+    size_t first_planned_period;       /* that of the first analysis, or SIZE_MAX */
     struct evd_protocol_change *found; /* before those of one command are joined */
     size_t found_count;
+    bool has_change, has_undecided_change; /* since the confirmation */
 };
 
-/* An edit counts once its work has begun, and always after a version. */
-static bool counts(const struct evd_plan_edit *edit) {
-    return edit->period > 0 || edit->began < edit->change.amendment.stamp;
+static bool is_empty(struct evd_protocol_change change) {
+    return change.amendment.summary.size_bytes == 0;
 }
 
 static struct evd_protocol_change difference(const struct run *run, const struct evd_plan_edit *first,
-                                             const struct evd_plan_edit *last, enum evd_plan_basis basis) {
+                                             const struct evd_plan_edit *last, enum evd_compared_parts parts) {
     assert(first <= last);
-    if (first == last && basis == EVD_BASIS_EXPLAINED) return first->change;
-    return run->history.compare(run->history.self, first, last, basis);
+    if (first == last && (parts == EVD_ALL_PARTS || first->change.filled == 0)) return first->change;
+    return run->history.compare(run->history.self, first, last, parts);
 }
 
 /* It takes the id and time of the last edit that it shows. */
-static void add_amendment(struct run *run, struct evd_protocol_change net, const struct evd_plan_edit *first,
-                          const struct evd_plan_edit *last) {
-    if (net.amendment.summary.size_bytes == 0) return;
+static void add_amendment(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
+    struct evd_protocol_change net = difference(run, first, last, EVD_STATED_PARTS);
+    if (is_empty(net) && last->has_reason) net = difference(run, first, last, EVD_ALL_PARTS);
+    if (is_empty(net)) return;
     while (last > first && !last->has_reason && (last->change.settings & net.settings) == 0)
         last--;
     net.amendment.id = last->change.amendment.id;
@@ -40,49 +41,36 @@ static void add_amendment(struct run *run, struct evd_protocol_change net, const
     run->found[run->found_count++] = net;
 }
 
-static void add_period(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last,
-                       enum evd_plan_basis basis) {
-    const struct evd_protocol_change net = difference(run, first, last, EVD_BASIS_EXPLAINED);
-    unsigned tried = 0;
-    for (const struct evd_plan_edit *edit = first; edit <= last; edit++)
-        tried |= edit->change.settings;
-    /* The settings of an analysis that came or went are no changes of the plan. */
-    if (!first->change.adds_analysis && !last->change.removes_analysis)
-        run->net.undone_count += __builtin_popcount(tried & ~net.settings);
-    run->net.has_late_choices |= net.leaves_default && basis < EVD_BASIS_PUBLISHED && !last->has_reason;
-    if (net.amendment.summary.size_bytes == 0) return;
-    const struct evd_plan_edit *start = first;
-    for (const struct evd_plan_edit *edit = first; edit <= last; edit++) {
-        if (!edit->has_reason && edit != last) continue;
-        add_amendment(run, difference(run, start, edit, edit->has_reason ? EVD_BASIS_EXPLAINED : basis), start, edit);
-        start = edit + 1;
-    }
+/* Is there a fixed protocol to compare with, for the subject of a period's first edit? */
+static bool is_fixed(const struct run *run, const struct evd_plan_edit *first) {
+    const bool begins_plan = first->change.amendment.kind.value == EVD_AMENDED_ANALYSIS && first->change.filled != 0;
+    return first->period > (begins_plan ? run->first_planned_period : 0);
 }
 
-/* A part that was first stated in between is no change, so a comparison across it would miss its later changes. */
-static bool continues(const struct evd_plan_edit *edit, const struct evd_plan_edit *next) {
-    return edit->period == next->period && evd_uuid_equal(edit->change.leaves, next->change.finds);
-}
-
-static void add_subject(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
-    const struct evd_plan_edit *origin = first;
-    if (first->change.adds_analysis && last->change.removes_analysis && first->period == last->period &&
-        counts(first)) {
-        run->net.undone_count += !first->is_imported;
-        return;
-    }
-    const enum evd_plan_basis basis = counts(first) || first->is_imported ? EVD_BASIS_NONE : EVD_BASIS_PLANNED;
-    if (basis == EVD_BASIS_PLANNED && first->change.adds_analysis && !last->change.removes_analysis)
-        run->net.planned.items[run->net.planned.count++] = first->change.amendment.subject;
-    /* An addition changes nothing that was stated. */
-    while (first <= last && (!counts(first) || (first->change.adds_analysis && !first->has_reason)))
+static void add_amendments(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
+    const bool has_baseline = is_fixed(run, first);
+    while (!has_baseline && first <= last && !first->has_reason)
         first++;
+    if (first > last || is_empty(difference(run, first, last, EVD_ALL_PARTS))) return;
     for (const struct evd_plan_edit *edit = first; edit <= last; edit++) {
-        if (edit != last && continues(edit, edit + 1)) continue;
-        const bool is_published =
-            edit->follows_own_version && (!origin->change.adds_analysis || origin->period < edit->period);
-        add_period(run, first, edit, is_published ? EVD_BASIS_PUBLISHED : basis);
+        if (!edit->has_reason && !(has_baseline && edit == last)) continue;
+        add_amendment(run, has_baseline ? first : edit, edit);
         first = edit + 1;
+    }
+}
+
+static void note_unconfirmed(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
+    /* Whoever sets the mark says that what came before it was drafting. */
+    const bool is_drafting = first->period == 0 && run->history.is_marked;
+    unsigned undecided = is_drafting || is_fixed(run, first) ? 0 : ~0U;
+    for (const struct evd_plan_edit *edit = first; edit <= last; edit++) {
+        const struct evd_protocol_change *change = &edit->change;
+        const unsigned changed = change->settings & ~change->filled;
+        if (change->amendment.stamp > run->history.confirmed) {
+            run->has_change |= changed != 0;
+            run->has_undecided_change |= (changed & undecided) != 0 && !edit->has_reason;
+        }
+        if (!is_drafting && change->amendment.kind.value != EVD_AMENDED_ANALYSIS) undecided |= change->filled;
     }
 }
 
@@ -101,35 +89,54 @@ static int by_subject(const void *left, const void *right) {
     return order != 0 ? order : by_time(a, b);
 }
 
+static struct evd_amendment joined(const struct evd_protocol_change *changes, size_t count, struct evd_arena *arena) {
+    struct evd_amendment all = evd_changes_join(changes, count, arena);
+    if (count > MOST_JOINED_SENTENCES)
+        all.summary = changes[0].adds_analysis
+                          ? evd_text_print(arena, "%zu analyses were added.", count)
+                          : EVD_TEXT("The statistical methods of several analyses were changed together.");
+    return all;
+}
+
 /* A reason belongs to a command, which may have changed several analyses. */
-static void join_commands(struct run *run, struct evd_arena *arena) {
-    const struct evd_protocol_change *found = run->found;
-    for (size_t first = 0, end = 0; first < run->found_count; first = end) {
-        while (end < run->found_count && evd_uuid_equal(found[first].amendment.id, found[end].amendment.id))
+static struct evd_amendments join_commands(struct evd_protocol_change *changes, size_t count, struct evd_arena *arena) {
+    struct evd_amendments list = {.items = EVD_NEW_ARRAY(arena, struct evd_amendment, count)};
+    if (count > 1) qsort(changes, count, sizeof *changes, by_time);
+    for (size_t first = 0, end = 0; first < count; first = end) {
+        while (end < count && evd_uuid_equal(changes[first].amendment.id, changes[end].amendment.id))
             end++;
-        struct evd_amendment joined = evd_changes_join(found + first, end - first, arena);
-        if (end - first > MOST_JOINED_SENTENCES)
-            joined.summary = EVD_TEXT("The statistical methods of several analyses were changed together.");
-        run->net.items[run->net.count++] = joined;
+        list.items[list.count++] = joined(changes + first, end - first, arena);
     }
+    return list;
+}
+
+static bool share_period(const struct evd_plan_edit *a, const struct evd_plan_edit *b) {
+    return a->period == b->period && evd_uuid_equal(a->change.amendment.subject, b->change.amendment.subject);
 }
 
 struct evd_net_changes evd_net_changes_of(struct evd_plan_history history, struct evd_arena *arena) {
     struct run run = {.history = history,
-                      .net.items = EVD_NEW_ARRAY(arena, struct evd_amendment, history.edit_count),
-                      .net.planned.items = EVD_NEW_ARRAY(arena, evd_uuid, history.edit_count),
+                      .first_planned_period = SIZE_MAX,
                       .found = EVD_NEW_ARRAY(arena, struct evd_protocol_change, history.edit_count)};
     struct evd_plan_edit *edits = history.edits;
-    if (history.edit_count == 0) return run.net;
     if (history.edit_count > 1) qsort(edits, history.edit_count, sizeof *edits, by_subject);
+    for (size_t i = 0; i < history.edit_count; i++)
+        if (edits[i].change.adds_analysis && edits[i].period < run.first_planned_period)
+            run.first_planned_period = edits[i].period;
     for (size_t first = 0, i = 0; i < history.edit_count; i++) {
-        if (i + 1 < history.edit_count &&
-            evd_uuid_equal(edits[i].change.amendment.subject, edits[i + 1].change.amendment.subject))
-            continue;
-        add_subject(&run, &edits[first], &edits[i]);
+        if (i + 1 < history.edit_count && share_period(&edits[i], &edits[i + 1])) continue;
+        add_amendments(&run, &edits[first], &edits[i]);
+        note_unconfirmed(&run, &edits[first], &edits[i]);
         first = i + 1;
     }
-    qsort(run.found, run.found_count, sizeof *run.found, by_time);
-    join_commands(&run, arena);
-    return run.net;
+    return (struct evd_net_changes){.amendments = join_commands(run.found, run.found_count, arena),
+                                    .needs_confirmation =
+                                        run.found_count == 0 ? run.has_change : run.has_undecided_change};
+}
+
+struct evd_amendments evd_edits_by_command(const struct evd_plan_edit *edits, size_t count, struct evd_arena *arena) {
+    struct evd_protocol_change *changes = EVD_NEW_ARRAY(arena, struct evd_protocol_change, count);
+    for (size_t i = 0; i < count; i++)
+        changes[i] = edits[i].change;
+    return join_commands(changes, count, arena);
 }

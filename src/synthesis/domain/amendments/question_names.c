@@ -30,7 +30,6 @@ static void add_totals(struct evd_question_names *names, evd_uuid form, const st
 
 void evd_question_names_add(struct evd_question_names *names, const struct evd_form_version *version,
                             struct evd_arena *scratch) {
-    evd_uuid_map_put(&names->labels, version->form, names);
     for (size_t i = 0; i < version->questions.count; i++) {
         const struct evd_question *question = &version->questions.items[i];
         if (question->tool != NULL) add_totals(names, version->form, question, scratch);
@@ -40,10 +39,6 @@ void evd_question_names_add(struct evd_question_names *names, const struct evd_f
             add_label(names, evd_glossary_id(version->form, question->id, question->options.items[at].id),
                       question->options.items[at].label);
     }
-}
-
-bool evd_question_names_has_form(const struct evd_question_names *names, evd_uuid form) {
-    return evd_uuid_map_get(&names->labels, form) != NULL;
 }
 
 static const struct evd_text *find(const struct evd_question_names *names, evd_uuid form, struct evd_text question,

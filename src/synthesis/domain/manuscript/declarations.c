@@ -51,37 +51,34 @@ static void add_amendment(const struct evd_amendment *amendment, struct evd_buil
     if (evd_prose_is_blank(amendment->reason)) evd_builder_gap(builder, EVD_PLACE_AMENDMENTS, "Give the reason.");
 }
 
-static void add_undone(int64_t count, struct evd_builder *builder) {
-    if (count > 0)
-        evd_builder_print(builder, "During the work, %s tried and undone. ",
-                          evd_prose_count(builder, count, "setting was", "settings were"));
+/* The protocol may have been amended elsewhere, so only the authors can say that it was not. */
+static void add_no_amendments(const struct evd_protocol *protocol, struct evd_builder *builder) {
+    const struct evd_protocol_statements *stated = protocol->statements;
+    if (stated->has_no_amendments && !protocol->needs_confirmation)
+        evd_builder_print(builder, "We made no amendments to the plan of the review. ");
+    else if (stated->has_no_protocol && stated->is_unregistered)
+        evd_builder_print(builder, "There was no protocol to amend. ");
+    else if (stated->has_no_amendments)
+        evd_builder_gap(builder, EVD_PLACE_AMENDMENTS,
+                        "Confirm that the protocol was not amended: its history shows changes. ");
+    else
+        evd_builder_gap(builder, EVD_PLACE_AMENDMENTS, "Say whether the protocol was amended: %s. ",
+                        protocol->registered_at != 0 ? "no amendment is recorded"
+                                                     : "check its history, and mark when it was registered");
 }
 
-static void add_amendments(const struct evd_protocol *protocol, bool has_imported_analyses,
-                           struct evd_builder *builder) {
+static void add_amendments(const struct evd_protocol *protocol, struct evd_builder *builder) {
     evd_prose_section(builder, 2, "amendments", "Amendments");
-    const bool began_elsewhere = has_imported_analyses || protocol->has_late_analyses || protocol->has_late_methods;
-    if (began_elsewhere)
-        evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Say whether the %s planned in advance: %s. ",
-                        has_imported_analyses || protocol->has_late_analyses ? "analyses were"
-                                                                             : "statistical model was",
-                        has_imported_analyses ? "the imported file does not show that" : "the data were entered first");
     if (protocol->amendments.count == 0) {
-        /* The protocol may have been amended elsewhere, so only the authors can say that it was not. */
-        if (protocol->statements->has_no_amendments)
-            evd_builder_print(builder, "We made no amendments to the plan of the review. ");
-        else if (protocol->statements->has_no_protocol && protocol->statements->is_unregistered)
-            evd_builder_print(builder, "There was no protocol to amend. ");
-        else
-            evd_builder_gap(builder, EVD_PLACE_AMENDMENTS,
-                            "Say whether the protocol was amended: no amendment is recorded. ");
-        add_undone(protocol->undone_settings, builder);
+        add_no_amendments(protocol, builder);
         return;
     }
     evd_builder_refer(builder, "amendments-table");
     evd_builder_print(builder, " lists the %s that we made during the review. ",
                       protocol->statements->has_no_protocol ? "changes" : "amendments");
-    add_undone(protocol->undone_settings, builder);
+    if (protocol->needs_confirmation)
+        evd_builder_gap(builder, EVD_PLACE_AMENDMENTS,
+                        "Confirm that these are all: the protocol's history shows other changes. ");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "Further changes are not listed", protocol->unlisted_amendments,
                           "Add them.");
     evd_builder_begin_supplement(builder);
@@ -97,15 +94,14 @@ static void add_statement(struct evd_text text, const char *request, struct evd_
     evd_prose_lines(builder, text);
 }
 
-void evd_declarations_write(const struct evd_methods *methods, bool has_imported_analyses,
-                            struct evd_builder *builder) {
+void evd_declarations_write(const struct evd_methods *methods, struct evd_builder *builder) {
     const struct evd_protocol *protocol = methods->protocol;
     const struct evd_protocol_statements *statements = protocol->statements;
     evd_prose_section(builder, 1, "declarations", "Other information");
     evd_prose_section(builder, 2, "registration", "Registration and protocol");
     add_registration(statements, builder);
     add_location(statements, builder);
-    add_amendments(protocol, has_imported_analyses, builder);
+    add_amendments(protocol, builder);
     evd_prose_section(builder, 2, "funding", "Funding");
     add_statement(statements->funding, "State the support for the review, and the role of its funders.", builder);
     evd_prose_section(builder, 2, "interests", "Competing interests");

@@ -358,7 +358,7 @@ static unsigned checklist_work_of(struct evd_written_analyses analyses) {
 static void write_rest(const struct evd_manuscript_reading *reading) {
     const struct evd_report *report = reading->report;
     struct evd_builder *builder = reading->builder;
-    evd_declarations_write(&report->methods, reading->analyses.are_imported && reading->analyses.count > 0, builder);
+    evd_declarations_write(&report->methods, builder);
     evd_methods_write_strategies(&report->methods, builder);
     evd_studies_write_excluded(&reading->exclusions, builder);
     evd_bias_write_tables(reading->forms, report->form_count, builder);

@@ -92,14 +92,20 @@ static void read_entries(struct evd_protocol_reading *reading, bool only_stateme
     }
 }
 
-struct evd_outcome evd_protocol_read(struct evd_call *call, evd_stamp cut, unsigned parts,
-                                     struct evd_protocol *ret_protocol) {
+static struct evd_protocol_reading begin_reading(struct evd_call *call, evd_stamp cut, bool only_statements) {
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_protocol_reading reading = {.call = call, .cut = cut, .kept = EVD_NEW(arena, struct evd_arena)};
     evd_arena_init_child(reading.kept, arena, EVD_LIMIT_CALL_ARENA_BYTES);
     EVD_WANT(call, PROTOCOL_HEAD, call->ids.project, &reading.head);
     evd_reader_fetch(call);
-    read_entries(&reading, parts == EVD_PROTOCOL_STATEMENTS);
+    read_entries(&reading, only_statements);
+    return reading;
+}
+
+struct evd_outcome evd_protocol_read(struct evd_call *call, evd_stamp cut, unsigned parts,
+                                     struct evd_protocol *ret_protocol) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_protocol_reading reading = begin_reading(call, cut, parts == EVD_PROTOCOL_STATEMENTS);
     const struct evd_protocol_entry *stated = evd_uuid_map_get(&reading.entries, call->ids.project);
     if (reading.is_corrupt || (stated != NULL && stated->statements == NULL))
         return evd_outcome_of(EVD_STORE_IS_CORRUPT);
@@ -107,9 +113,16 @@ struct evd_outcome evd_protocol_read(struct evd_call *call, evd_stamp cut, unsig
     reading.protocol.version = stated == NULL ? 0 : stated->seq;
     reading.protocol.statements = stated == NULL ? EVD_NEW(arena, struct evd_protocol_statements) : stated->statements;
     if ((parts & EVD_PROTOCOL_SEARCHES) != 0) evd_protocol_read_searches(&reading);
-    if ((parts & EVD_PROTOCOL_AMENDMENTS) != 0)
-        evd_protocol_read_amendments(&reading, (parts & EVD_PROTOCOL_BINDING) != 0);
+    if ((parts & EVD_PROTOCOL_AMENDMENTS) != 0) evd_protocol_read_amendments(&reading);
     if (reading.is_corrupt) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     *ret_protocol = reading.protocol;
+    return evd_ok();
+}
+
+struct evd_outcome evd_protocol_history_read(struct evd_call *call, struct evd_protocol_history *ret_history) {
+    struct evd_protocol_reading reading = begin_reading(call, UINT64_MAX, false);
+    const struct evd_protocol_history history = evd_protocol_read_history(&reading);
+    if (reading.is_corrupt) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    *ret_history = history;
     return evd_ok();
 }

@@ -21,7 +21,22 @@ struct evd_protocol_reading {
 void evd_protocol_count(struct evd_protocol_reading *reading, size_t count);
 
 void evd_protocol_read_searches(struct evd_protocol_reading *reading);
-void evd_protocol_read_amendments(struct evd_protocol_reading *reading, bool asks_binding);
+void evd_protocol_read_amendments(struct evd_protocol_reading *reading);
+struct evd_protocol_history evd_protocol_read_history(struct evd_protocol_reading *reading);
+
+struct evd_fixing_versions {
+    struct evd_fixing_version *items;
+    size_t count;
+};
+
+/** The versions in the cut that fix the protocol, in no order. Fetches. */
+struct evd_fixing_versions evd_protocol_read_versions(struct evd_protocol_reading *reading);
+
+/** The mark at the cut, or zeros. Sets the protocol's `mark_version`. */
+struct evd_protocol_mark evd_protocol_read_mark(struct evd_protocol_reading *reading);
+
+/** Add the latest entries of the mark, after evd_protocol_read_mark. */
+void evd_protocol_read_mark_events(struct evd_protocol_reading *reading, struct evd_protocol_history *history);
 
 struct evd_review_scope evd_protocol_entry_scope(const struct evd_protocol_entry *entry);
 

@@ -75,5 +75,24 @@ START_TEST(a_search_may_be_dated_today_in_any_time_zone) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: protocol", files_of_one_search_are_joined_and_a_later_search_is_not,
-              a_search_may_be_dated_today_in_any_time_zone)
+static bool fits(enum evd_mark_action action, int64_t registered_at, evd_stamp confirmed) {
+    struct evd_protocol_mark mark = {
+        .action = evd_name_of(action), .registered_at = registered_at, .confirmed = confirmed};
+    return evd_protocol_entry_fits_mark(
+        &(struct evd_protocol_entry){.subject = evd_protocol_mark_subject(), .mark = &mark});
+}
+
+START_TEST(a_mark_has_the_members_of_its_action) {
+    ck_assert(fits(EVD_PROTOCOL_MARKED, 1, 0));
+    ck_assert(fits(EVD_PROTOCOL_UNMARKED, 0, 0));
+    ck_assert(fits(EVD_PROTOCOL_CONFIRMED, 0, 1));
+    ck_assert(!fits(EVD_PROTOCOL_MARKED, 0, 0));
+    ck_assert(!fits(EVD_PROTOCOL_MARKED, 1, 1));
+    ck_assert(!fits(EVD_PROTOCOL_UNMARKED, 1, 0));
+    ck_assert(!evd_protocol_entry_fits_mark(&(struct evd_protocol_entry){.subject = evd_protocol_mark_subject()}));
+    ck_assert(!evd_protocol_entry_fits_mark(&(struct evd_protocol_entry){.mark = &(struct evd_protocol_mark){0}}));
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: protocol", a_mark_has_the_members_of_its_action,
+              files_of_one_search_are_joined_and_a_later_search_is_not, a_search_may_be_dated_today_in_any_time_zone)

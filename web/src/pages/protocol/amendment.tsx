@@ -5,27 +5,20 @@ import { REASON } from '../../rules/protocol';
 import { TextPassage } from './text-passage';
 import { useEdits } from './use-edits';
 import { useMayEdit } from './use-may-edit';
+import { Wording } from './wording';
 
 export function Amendment({ amendment }: { amendment: Schemas['Amendment'] }) {
   const { api } = useProject();
   const mayEdit = useMayEdit();
-  const { id, at, summary, before, after, reason, reasonVersion } = amendment;
+  const { id, at, summary, reason, reasonVersion } = amendment;
   const draft = useEdits(`reason ${id}`);
-  const wording = (label: string, text?: string) =>
-    text && (
-      <div>
-        <dt>{label}</dt>
-        <dd class="lines">{text}</dd>
-      </div>
-    );
   return (
     <li>
       <p>
         {summary} <small>{dateTime(at)}</small>
       </p>
       <dl class="statements">
-        {wording('Removed', before)}
-        {wording('Added', after)}
+        <Wording change={amendment} />
         <div>
           <dt>Reason</dt>
           <dd>

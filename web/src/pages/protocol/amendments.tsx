@@ -1,20 +1,22 @@
 import type { Schemas } from '@evidenced/client';
+import { useGet } from '../../api/query';
 import { count } from '../../rules/format';
 import { noAmendmentsOf } from '../../rules/protocol-outline';
-import { Note } from '../../ui/layout';
+import { Loaded, Note } from '../../ui/layout';
 import { Amendment } from './amendment';
+import { History } from './history';
+import { Mark } from './mark';
 import { Statement } from './statement';
 import { useEdits } from './use-edits';
 
 export function Amendments({ protocol }: { protocol: Schemas['Protocol'] }) {
-  const { statements, amendments, unlistedAmendments, undoneSettings } = protocol;
+  const { statements, amendments, unlistedAmendments } = protocol;
   const draft = useEdits('amendments');
+  const history = useGet('/protocol/history', {});
   const none = noAmendmentsOf(statements);
   return (
     <>
-      {amendments.length === 0 && !none.text && (
-        <p class="muted">None so far. A change is listed here if it is made after the work that it affects began.</p>
-      )}
+      <Mark protocol={protocol} />
       {amendments.length === 0 && (
         <Statement statement={none} protocol={protocol} draft={draft}>
           <p>{none.text}</p>
@@ -32,8 +34,8 @@ export function Amendments({ protocol }: { protocol: Schemas['Protocol'] }) {
           ))}
         </ul>
       )}
-      {undoneSettings && <p class="muted">{count(undoneSettings, 'setting was', 'settings were')} tried and undone.</p>}
       {unlistedAmendments && <p class="muted">Not shown: {count(unlistedAmendments, 'older amendment')}.</p>}
+      <Loaded from={history}>{(loaded) => <History protocol={protocol} history={loaded} />}</Loaded>
     </>
   );
 }

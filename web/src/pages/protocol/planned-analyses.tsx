@@ -29,9 +29,15 @@ function methodText(definition: Schemas['AnalysisDefinition']) {
 
 const COLUMNS = ['Analysis', 'Comparison', 'Outcomes', 'Method'];
 
-type Props = { plan: Schemas['AnalysisList']; plannedIds?: string[]; forms: FormOutcomes[]; scope: Scope };
+type Props = {
+  plan: Schemas['AnalysisList'];
+  /** Those that the registered protocol had. Without a mark, nothing says which were planned. */
+  plannedIds?: string[];
+  forms: FormOutcomes[];
+  scope: Scope;
+};
 
-export function PlannedAnalyses({ plan: { items, sorting, methods }, plannedIds = [], forms, scope }: Props) {
+export function PlannedAnalyses({ plan: { items, sorting, methods }, plannedIds, forms, scope }: Props) {
   const { archived, link } = useProject();
   const [isPlanning, setPlanning] = useState(false);
   const { nameOf } = useRestrictionText(items);
@@ -40,7 +46,7 @@ export function PlannedAnalyses({ plan: { items, sorting, methods }, plannedIds 
     [interventionId, comparatorId]
       .flatMap((id) => sorting.interventions.find((each) => each.id === id)?.name ?? [])
       .join(' versus ');
-  const planned = items.filter(({ id }) => plannedIds.includes(id));
+  const planned = items.filter(({ id }) => plannedIds?.includes(id) ?? true);
   const later = items.filter((each) => !planned.includes(each));
   const table = (listed: typeof items) => (
     <table class="protocol-table">
@@ -76,12 +82,10 @@ export function PlannedAnalyses({ plan: { items, sorting, methods }, plannedIds 
   );
   return (
     <>
-      <h3>Planned analyses</h3>
+      <h3>{plannedIds ? 'Planned analyses' : 'Analyses'}</h3>
       {planned.length === 0 ? (
         <p class="muted">
-          {later[0]
-            ? 'None of those below was entered here before extraction began or a version was saved.'
-            : 'No analysis is stored.'}
+          {later[0] ? 'The registered protocol had none of those below.' : 'No analysis is stored.'}
           {items.length + outcomes.length === 0 && ' To plan one ahead, first list the outcomes above.'}
         </p>
       ) : (
@@ -92,7 +96,7 @@ export function PlannedAnalyses({ plan: { items, sorting, methods }, plannedIds 
       )}
       {later[0] && (
         <>
-          <h3>Analyses added later or imported</h3>
+          <h3>Analyses added later</h3>
           {table(later)}
         </>
       )}

@@ -25,6 +25,7 @@ export function ProtocolDocument({ protocol, plan, profiles, forms }: Props) {
   const { statements } = protocol;
   const analyses = plan?.items.map(({ definition }) => definition);
   const outline = outlineOf({ protocol, profiles, forms, analyses });
+  const plannedIds = protocol.registeredAt ? (protocol.plannedAnalysisIds ?? []) : undefined;
   const contents: Record<SectionId, ComponentChildren> = {
     question: <Question protocol={protocol} />,
     criteria: <Eligibility profiles={profiles} />,
@@ -33,7 +34,7 @@ export function ProtocolDocument({ protocol, plan, profiles, forms }: Props) {
     methods: plan && (
       <>
         {plan.methods && <StatisticalMethods methods={plan.methods} ownModelCount={plan.ownModelCount ?? 0} />}
-        <PlannedAnalyses plan={plan} plannedIds={protocol.plannedAnalysisIds} forms={forms} scope={statements} />
+        <PlannedAnalyses plan={plan} plannedIds={plannedIds} forms={forms} scope={statements} />
       </>
     ),
     registration: <StatementList name="registration" statements={registrationOf(statements)} protocol={protocol} />,

@@ -6,7 +6,7 @@ import { useMayEdit } from './use-may-edit';
 
 export function Question({ protocol }: { protocol: Schemas['Protocol'] }) {
   const mayEdit = useMayEdit();
-  const shared = { protocol, draft: useEdits('question'), isBinding: protocol.questionIsBinding };
+  const shared = { protocol, draft: useEdits('question'), isBinding: protocol.fixed };
   const scope = scopeOf(protocol.statements);
   const question = questionOf(protocol.statements);
   const elements = elementsOf(protocol.statements);

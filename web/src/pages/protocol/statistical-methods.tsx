@@ -29,9 +29,7 @@ export function StatisticalMethods({ methods, ownModelCount }: Props) {
           </div>
         ))}
       </dl>
-      {!isChosen && mayChoose && (
-        <p class="muted">These are the defaults. Once you choose, a later change is an amendment.</p>
-      )}
+      {!isChosen && <p class="muted">These are the defaults.</p>}
       {ownModelCount > 0 && (
         <p class="muted">{count(ownModelCount, 'analysis has', 'analyses have')} another model or interval.</p>
       )}

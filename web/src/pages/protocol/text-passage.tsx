@@ -93,7 +93,9 @@ export function TextPassage({ draft: { edits, update }, fields, stored, amends, 
           )}
         </div>
       ))}
-      {amends && <p class="warn toned">The review has begun, so the paper lists this change as an amendment.</p>}
+      {amends && (
+        <p class="warn toned">The protocol is fixed, so the paper lists what differs from it as an amendment.</p>
+      )}
     </PassageForm>
   );
   return (

@@ -1,72 +1,55 @@
 /*
  * What differs between two versions of a definition. net_changes.h says which differences are amendments. Pure.
  *
- *   subject    changes that count                            the work begins with
- *   question   any part that was stated before               the first vote or saved form
- *   criteria   their text, and the reasons for exclusion     the first vote under that profile
- *   outcomes   the listed outcomes                           the first saved answers on that form
- *   analysis   what a planned one stated, and its removal    likewise
- *   methods    any, once they were chosen                    likewise
+ *   subject    its parts
+ *   question   the question, each of its elements, its kind, and who was studied
+ *   criteria   their text, and the reasons for exclusion
+ *   outcomes   the listed outcomes of a form, and the cut-offs of its appraisal tools
+ *   analysis   each setting that affects its result
+ *   methods    all as one
  */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_AMENDMENTS_AMENDMENT_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_AMENDMENTS_AMENDMENT_H
 
-#include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/protocol/views.h"
 #include "evidenced/synthesis/domain/amendments/question_names.h"
 
-#define EVD_WORK_NOT_BEGUN UINT64_MAX
-
-/* What makes a plan of an analysis, in rising order. Chosen methods are one at every basis. */
-enum evd_plan_basis {
-    EVD_BASIS_NONE,      /* it was entered after the work began, or by an import */
-    EVD_BASIS_PLANNED,   /* the team entered it before the work began */
-    EVD_BASIS_PUBLISHED, /* a version of the team's own has it, and so states the default methods too */
-    EVD_BASIS_EXPLAINED, /* somebody gave a reason, so every difference counts */
+enum evd_compared_parts {
+    EVD_STATED_PARTS, /* only those that the earlier version had */
+    EVD_ALL_PARTS,
 };
 
 /* A difference. The amendment's id is that of the record which made it, and its summary is empty if there is none. */
 struct evd_protocol_change {
     struct evd_amendment amendment;
     struct evd_texts before, after; /* the lines that the amendment shows */
-    evd_uuid scope;                 /* the profile or form whose work counts; nil: all */
     unsigned settings;              /* a bit for each part of the subject that differs */
-    bool leaves_default;            /* a model that nobody chose */
-    bool adds_analysis, removes_analysis;
-    /* Digests of the subject before and after, the second without what was stated for the first time. Nil for subjects
-     * that have no such parts. */
-    evd_uuid finds, leaves;
+    unsigned filled;                /* those of the parts that were empty before */
+    bool adds_analysis;
 };
 
-/* The functions copy their texts into the arena. */
+/* The functions copy their texts into the arena. `before` is NULL for a first version. */
 
-/** `stated` holds the parts that any earlier entry had. It starts at 0, and is updated. */
 struct evd_protocol_change evd_question_change(const struct evd_protocol_entry *before,
-                                               const struct evd_protocol_entry *after, unsigned *stated,
+                                               const struct evd_protocol_entry *after, enum evd_compared_parts parts,
                                                struct evd_arena *arena);
 
-/** White space around a line, empty lines and the order of lines do not count. `name` is the profile's. */
+/**
+ * White space around a line, empty lines and the order of lines do not count. The reasons that come with the first
+ * criteria are part of that first statement. `name` is the profile's.
+ */
 struct evd_protocol_change evd_criteria_change(const struct evd_profile_version *before,
                                                const struct evd_profile_version *after, struct evd_text name,
-                                               struct evd_arena *arena);
+                                               enum evd_compared_parts parts, struct evd_arena *arena);
 
-/* The outcomes that an import named. Renaming one is an amendment only if somebody has explained it. */
-struct evd_imported_labels {
-    const struct evd_uuid_map *keys; /* may be NULL */
-    bool is_explained;
-};
-
-/** Adds the keys of a version that an import made. */
-void evd_imported_labels_add(struct evd_uuid_map *labels, const struct evd_form_version *version);
-
-/** `name` is the form's. */
+/** An outcome's first event or rank is no difference, unless it reverses the sides. `name` is the form's. */
 struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *before,
                                                const struct evd_form_version *after, struct evd_text name,
-                                               struct evd_imported_labels imported, struct evd_arena *arena);
+                                               enum evd_compared_parts parts, struct evd_arena *arena);
 
 struct evd_plan_ends {
-    const struct evd_analysis_plan *before, *after;
-    enum evd_plan_basis basis;
+    const struct evd_analysis_plan *before, *after; /* neither is NULL */
+    enum evd_compared_parts parts;
     const struct evd_question_names *names; /* may be NULL */
 };
 
@@ -75,8 +58,7 @@ evd_uuid evd_methods_subject(void);
 
 /**
  * Of the methods, or of one analysis, which either plan may lack. Its name, its role, its layout, and how reported
- * arms, names and scales are matched to it do not count. Unless the change was explained, nor does an
- * addition, or a setting that the protocol did not state.
+ * arms, names and scales are matched to it do not count. Nor does what it takes over from a change of the methods.
  */
 struct evd_protocol_change evd_plan_change(struct evd_plan_ends ends, evd_uuid subject, struct evd_arena *arena);
 

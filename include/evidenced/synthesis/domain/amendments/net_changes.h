@@ -1,43 +1,59 @@
 /*
- * From the edits of a review's plan to its amendments. Pure.
+ * From the edits of a protocol to its amendments. Pure.
  *
- * The start of the work and each version divide a subject's history into periods. An amendment is the difference
- * between the two ends of a period, in what the protocol stated at its start. Within a period that has one, an edit
- * with a reason ends an amendment, so that no reason is lost or attached to a later change.
+ * A person fixes the protocol by marking it as registered, or by saving a version. Those moments divide the history
+ * into periods. An amendment is the difference between the two ends of a period, in what the protocol stated at its
+ * start. So a change that was undone is none, and neither is filling in a part that was empty. The planned analyses are
+ * one part: once the fixed protocol has any, a further one is an amendment.
+ *
+ * An edit with a reason is an amendment in any period, unless it was undone. It also ends one, so that no reason is
+ * lost or attached to a later change.
+ *
+ * For example, the criteria go from A to B, are marked, and go on to C and D. That is one amendment, from B to D. With
+ * a reason for C there are two. Without the mark there is only the explained one, from B to C.
  */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_AMENDMENTS_NET_CHANGES_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_AMENDMENTS_NET_CHANGES_H
 
 #include "evidenced/synthesis/domain/amendments/amendment.h"
 
-/* One command's change of one subject, and what the records say about its time. */
+/* One command's change of one subject. */
 struct evd_plan_edit {
-    struct evd_protocol_change change; /* every difference, as for EVD_BASIS_EXPLAINED */
-    evd_stamp began;                   /* the first work in its scope, or EVD_WORK_NOT_BEGUN */
-    size_t period;                     /* how many versions precede it */
-    bool follows_own_version;          /* one of those is the team's own, and not the review as it was imported */
+    struct evd_protocol_change change; /* in EVD_ALL_PARTS */
+    size_t period;                     /* how often the protocol was fixed before it */
     bool has_reason;
-    bool is_imported;   /* the import of the project made it */
     const void *source; /* for `compare` */
 };
 
 struct evd_plan_history {
     struct evd_plan_edit *edits; /* they are reordered */
     size_t edit_count;
+    bool is_marked;
+    evd_stamp confirmed; /* the latest edit that a person saw when she confirmed the amendments, or 0 */
     /* The difference between a subject before `first` and after `last`. Its texts must outlast the result. */
     struct evd_protocol_change (*compare)(void *self, const struct evd_plan_edit *first,
-                                          const struct evd_plan_edit *last, enum evd_plan_basis basis);
+                                          const struct evd_plan_edit *last, enum evd_compared_parts parts);
     void *self;
 };
 
-struct evd_net_changes {
-    struct evd_amendment *items; /* oldest first, without reasons; one for each command at most */
+/* Oldest first, without reasons; one for each command at most. */
+struct evd_amendments {
+    struct evd_amendment *items;
     size_t count;
-    struct evd_uuids planned; /* the analyses of EVD_BASIS_PLANNED that still exist */
-    bool has_late_choices;    /* a default of the model was left after the work began */
-    int64_t undone_count;     /* settings that were changed in a period, and are the same at both of its ends */
+};
+
+struct evd_net_changes {
+    struct evd_amendments amendments;
+    /*
+     * The history has a change that may be an unlisted amendment, and nobody has confirmed that it is none. Without
+     * amendments, that is any change of something stated. With some, it is one that no fixed protocol decides.
+     */
+    bool needs_confirmation;
 };
 
 struct evd_net_changes evd_net_changes_of(struct evd_plan_history history, struct evd_arena *arena);
+
+/** Every edit, whether it is an amendment or not. */
+struct evd_amendments evd_edits_by_command(const struct evd_plan_edit *edits, size_t count, struct evd_arena *arena);
 
 #endif

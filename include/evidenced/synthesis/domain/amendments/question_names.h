@@ -6,7 +6,7 @@
 #include "evidenced/records/dictionary.h"
 
 struct evd_question_names {
-    struct evd_uuid_map labels; /* struct evd_text, by evd_glossary_id; the set of forms too */
+    struct evd_uuid_map labels; /* struct evd_text, by evd_glossary_id */
 };
 
 void evd_question_names_init(struct evd_question_names *names, struct evd_arena *arena);
@@ -14,8 +14,6 @@ void evd_question_names_init(struct evd_question_names *names, struct evd_arena 
 /** Add a form's versions in their order. Copies the labels. */
 void evd_question_names_add(struct evd_question_names *names, const struct evd_form_version *version,
                             struct evd_arena *scratch);
-
-bool evd_question_names_has_form(const struct evd_question_names *names, evd_uuid form);
 
 /** “Dose” in quotes, for a question, the year or an appraisal's total. Without its label, or `names`, it is its id. */
 struct evd_text evd_question_name(const struct evd_question_names *names,

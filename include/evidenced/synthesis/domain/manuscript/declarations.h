@@ -5,6 +5,6 @@
 #include "evidenced/synthesis/domain/manuscript/builder.h"
 #include "evidenced/synthesis/domain/results/methods.h"
 
-void evd_declarations_write(const struct evd_methods *methods, bool has_imported_analyses, struct evd_builder *builder);
+void evd_declarations_write(const struct evd_methods *methods, struct evd_builder *builder);
 
 #endif

@@ -18,7 +18,8 @@ bool evd_version_may_be_hidden(const struct evd_membership *viewer, evd_uuid aut
  *
  *   the manuscript's     depends on them if
  *   agreement            the study has several votes
- *   amendments           a stage has had both the profile and a form, whose first Save follows an Include
+ *   amendments           a stage has had both the profile and a form, whose first Save follows an Include. Below
+ *                        level 10, that Save made later changes amendments
  *   priority screening   a stage of the profile has been ordered by priority, or closed
  *
  * `settings` are all versions of all stages' settings up to the manuscript, because work outlasts a setting.

@@ -1,4 +1,4 @@
-/* Reading a review's protocol at a cut. It holds no votes or answers, and does not say when the work began. */
+/* Reading a review's protocol at a cut. It depends on no vote or answer. */
 #ifndef EVIDENCED_SYNTHESIS_REPORTS_STORED_PROTOCOL_H
 #define EVIDENCED_SYNTHESIS_REPORTS_STORED_PROTOCOL_H
 
@@ -8,9 +8,8 @@
 enum evd_protocol_part {
     EVD_PROTOCOL_STATEMENTS = 0, /* always read; alone, it takes two or three store calls and no long read */
     EVD_PROTOCOL_SEARCHES = 1,
-    EVD_PROTOCOL_AMENDMENTS = 2,
+    EVD_PROTOCOL_AMENDMENTS = 2, /* with the mark */
     EVD_PROTOCOL_ALL = EVD_PROTOCOL_SEARCHES | EVD_PROTOCOL_AMENDMENTS,
-    EVD_PROTOCOL_BINDING = 4 /* `is_question_binding`; only with the amendments, and for the present */
 };
 
 /**
@@ -22,6 +21,9 @@ enum evd_protocol_part {
  */
 struct evd_outcome evd_protocol_read(struct evd_call *call, evd_stamp cut, unsigned parts,
                                      struct evd_protocol *ret_protocol);
+
+/** The same for the whole history up to now. */
+struct evd_outcome evd_protocol_history_read(struct evd_call *call, struct evd_protocol_history *ret_history);
 
 /**
  * An edit through release 0.6.0 omits the kind of question and the subjects, which no edit can remove. This returns

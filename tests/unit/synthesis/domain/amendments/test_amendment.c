@@ -14,30 +14,29 @@ static const char *string(struct evd_text text) {
     return text.size_bytes == 0 ? "" : evd_text_copy(arena(), text).bytes;
 }
 
-static struct evd_amendment population_change(const char *was, const char *is, unsigned *stated) {
+static struct evd_amendment population_change(const char *was, const char *is, enum evd_compared_parts parts) {
     struct evd_protocol_statements before = {.population = evd_text_from(was), .funding = EVD_TEXT("None")};
     struct evd_protocol_statements after = {.population = evd_text_from(is)};
     return evd_question_change(&(struct evd_protocol_entry){.statements = &before},
-                               &(struct evd_protocol_entry){.statements = &after}, stated, arena())
+                               &(struct evd_protocol_entry){.statements = &after}, parts, arena())
         .amendment;
 }
 
-START_TEST(stating_the_question_is_no_change_but_clearing_and_restating_it_is) {
-    unsigned stated = 0;
-    ck_assert_str_eq(string(population_change("", "Adults", &stated).summary), "");
-    ck_assert_str_eq(string(population_change("Adults", "Adults ", &stated).summary), "");
-    ck_assert_str_eq(string(population_change("Adults", "", &stated).before), "Population: Adults");
-    const struct evd_amendment restated = population_change("", "Children", &stated);
-    ck_assert_str_eq(string(restated.summary), "The review's population was changed.");
-    ck_assert_str_eq(string(restated.after), "Population: Children");
+START_TEST(stating_the_question_changes_nothing_stated_but_clearing_it_does) {
+    ck_assert_str_eq(string(population_change("", "Adults", EVD_STATED_PARTS).summary), "");
+    ck_assert_str_eq(string(population_change("", "Adults", EVD_ALL_PARTS).summary),
+                     "The review's population was stated.");
+    ck_assert_str_eq(string(population_change("Adults", "Adults ", EVD_ALL_PARTS).summary), "");
+    const struct evd_amendment cleared = population_change("Adults", "", EVD_STATED_PARTS);
+    ck_assert_str_eq(string(cleared.summary), "The review's population was changed.");
+    ck_assert_str_eq(string(cleared.before), "Population: Adults");
 }
 END_TEST
 
 static struct evd_amendment kind_change(int was, int is) {
     struct evd_protocol_statements before = {.kind.value = was}, after = {.kind.value = is};
-    unsigned stated = 0;
     return evd_question_change(&(struct evd_protocol_entry){.statements = &before},
-                               &(struct evd_protocol_entry){.statements = &after}, &stated, arena())
+                               &(struct evd_protocol_entry){.statements = &after}, EVD_STATED_PARTS, arena())
         .amendment;
 }
 
@@ -55,8 +54,8 @@ static struct evd_amendment meaning_change(struct evd_listed_outcome was, struct
     struct evd_question before = {.measures = evd_name_of(EVD_MEASURE_LISTED_OUTCOME), .options = {&options[0], 1}};
     struct evd_question after = {.measures = before.measures, .options = {&options[1], 1}};
     return evd_outcomes_change(&(struct evd_form_version){.questions = {&before, 1}},
-                               &(struct evd_form_version){.questions = {&after, 1}}, EVD_TEXT("Data"),
-                               (struct evd_imported_labels){0}, arena())
+                               &(struct evd_form_version){.questions = {&after, 1}}, EVD_TEXT("Data"), EVD_STATED_PARTS,
+                               arena())
         .amendment;
 }
 
@@ -97,7 +96,8 @@ static struct evd_amendment criteria_change(const char *was, const char *is, siz
     struct evd_profile_definition before = {.criteria = evd_text_from(was)};
     struct evd_profile_definition after = {.criteria = evd_text_from(is), .reasons = {&reason, added_reasons}};
     return evd_criteria_change(&(struct evd_profile_version){.definition = &before},
-                               &(struct evd_profile_version){.definition = &after}, EVD_TEXT("Full text"), arena())
+                               &(struct evd_profile_version){.definition = &after}, EVD_TEXT("Full text"),
+                               EVD_STATED_PARTS, arena())
         .amendment;
 }
 
@@ -110,11 +110,17 @@ START_TEST(criteria_are_compared_by_line) {
 }
 END_TEST
 
+START_TEST(the_first_criteria_change_nothing_stated_even_with_other_reasons) {
+    ck_assert_str_eq(string(criteria_change("", "Adults", 1).summary), "");
+    ck_assert_str_eq(string(criteria_change("Adults", "", 0).before), "Adults");
+}
+END_TEST
+
 START_TEST(a_long_change_is_cut_between_characters) {
     char *text = evd_arena_alloc(arena(), 3001);
     for (size_t i = 0; i < 3000; i++)
         text[i] = "語"[i % 3];
-    const struct evd_text after = criteria_change("", text, 0).after;
+    const struct evd_text after = criteria_change("Adults", text, 0).after;
     ck_assert_uint_eq(after.size_bytes, 1998 + strlen("…"));
     ck_assert(evd_text_is_utf8(after));
 }
@@ -127,13 +133,14 @@ static const char *outcomes_change(size_t was, size_t is, enum evd_measure measu
     struct evd_question after = {.measures = evd_name_of(measure), .options = {options, is}};
     return string(evd_outcomes_change(&(struct evd_form_version){.questions = {&before, 1}},
                                       &(struct evd_form_version){.questions = {&after, 1}}, EVD_TEXT("Data"),
-                                      (struct evd_imported_labels){0}, arena())
+                                      EVD_STATED_PARTS, arena())
                       .amendment.summary);
 }
 
 START_TEST(only_the_listed_outcomes_of_a_form_count) {
     ck_assert_str_eq(outcomes_change(1, 2, EVD_MEASURE_LISTED_OUTCOME), "Outcomes were added to the form “Data”.");
     ck_assert_str_eq(outcomes_change(2, 1, EVD_MEASURE_LISTED_OUTCOME), "Outcomes were removed from the form “Data”.");
+    ck_assert_str_eq(outcomes_change(0, 2, EVD_MEASURE_LISTED_OUTCOME), "");
     ck_assert_str_eq(outcomes_change(1, 2, EVD_NONE_OF_measure), "");
 }
 END_TEST
@@ -146,31 +153,16 @@ START_TEST(a_renamed_outcome_is_neither_removed_nor_added) {
     struct evd_question after = {.measures = before.measures, .options = {is, 2}};
     const struct evd_form_version versions[] = {{.questions = {&before, 1}}, {.questions = {&after, 1}}};
     struct evd_protocol_change change =
-        evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), (struct evd_imported_labels){0}, arena());
+        evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), EVD_STATED_PARTS, arena());
     ck_assert_str_eq(string(change.amendment.summary),
                      "Outcomes were added to the form “Data”. The outcome “Pain” was renamed “Knee pain”.");
     ck_assert_str_eq(string(change.amendment.before), "");
     ck_assert_str_eq(string(change.amendment.after), "Death");
 
     after.options.count = 1;
-    change =
-        evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), (struct evd_imported_labels){0}, arena());
+    change = evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), EVD_STATED_PARTS, arena());
     ck_assert_str_eq(string(change.amendment.summary), "The outcome “Pain” was renamed “Knee pain”.");
     ck_assert_uint_eq(change.settings, 1);
-    ck_assert(!evd_uuid_equal(change.finds, change.leaves));
-
-    struct evd_uuid_map imported;
-    evd_uuid_map_init(&imported, arena(), 1);
-    evd_imported_labels_add(&imported, &versions[0]);
-    change = evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"),
-                                 (struct evd_imported_labels){.keys = &imported}, arena());
-    ck_assert_str_eq(string(change.amendment.summary), "");
-    change = evd_outcomes_change(&versions[1], &versions[0], EVD_TEXT("Data"),
-                                 (struct evd_imported_labels){.keys = &imported}, arena());
-    ck_assert_str_eq(string(change.amendment.summary), "");
-    change = evd_outcomes_change(&versions[1], &versions[0], EVD_TEXT("Data"),
-                                 (struct evd_imported_labels){.keys = &imported, .is_explained = true}, arena());
-    ck_assert_str_eq(string(change.amendment.summary), "The outcome “Knee pain” was renamed “Pain”.");
 }
 END_TEST
 
@@ -182,7 +174,7 @@ START_TEST(a_removal_is_reported_although_another_outcome_takes_the_label) {
     struct evd_question after = {.measures = before.measures, .options = {is, 1}};
     const struct evd_form_version versions[] = {{.questions = {&before, 1}}, {.questions = {&after, 1}}};
     const struct evd_protocol_change change =
-        evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), (struct evd_imported_labels){0}, arena());
+        evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), EVD_STATED_PARTS, arena());
     ck_assert_str_eq(string(change.amendment.summary),
                      "Outcomes were removed from the form “Data”. The outcome “Knee pain” was renamed “Pain”.");
     ck_assert_str_eq(string(change.amendment.before), "Pain (removed)");
@@ -191,21 +183,16 @@ START_TEST(a_removal_is_reported_although_another_outcome_takes_the_label) {
 END_TEST
 
 /* NULL: the plan has no analysis. */
-static struct evd_protocol_change change_at(enum evd_plan_basis basis, struct evd_analysis_definition *was,
-                                            struct evd_analysis_definition *is) {
+static struct evd_protocol_change analysis_change(struct evd_analysis_definition *was,
+                                                  struct evd_analysis_definition *is) {
     struct evd_analysis before = {.id = {{1}}, .version = 1, .definition = was};
     struct evd_analysis after = {.id = {{1}}, .version = 2, .definition = is};
     return evd_plan_change(
-        (struct evd_plan_ends){.basis = basis,
+        (struct evd_plan_ends){.parts = EVD_ALL_PARTS,
                                .before = &(struct evd_analysis_plan){.analyses = {&before, was != NULL}},
                                .after =
                                    &(struct evd_analysis_plan){.base.stamp = 20, .analyses = {&after, is != NULL}}},
         before.id, arena());
-}
-
-static struct evd_protocol_change analysis_change(struct evd_analysis_definition *was,
-                                                  struct evd_analysis_definition *is) {
-    return change_at(EVD_BASIS_EXPLAINED, was, is);
 }
 
 START_TEST(an_analysis_changes_with_its_method_and_not_with_its_name_or_layout) {
@@ -293,44 +280,20 @@ START_TEST(each_method_has_its_own_name_and_lines) {
 }
 END_TEST
 
-START_TEST(only_what_the_protocol_stated_is_amended) {
-    enum { PETERS = EVD_ASYMMETRY_PETERS, EGGER = EVD_ASYMMETRY_EGGER, UNTESTED = EVD_ASYMMETRY_UNTESTED };
-    static struct evd_text texts[] = {EVD_TEXT_INIT("8 weeks"), EVD_TEXT_INIT("$year")};
-    static struct evd_analysis_conversions medians = {.medians = true};
-    static struct {
-        struct evd_analysis_definition was, is;
-        const char *amends; /* if it was entered late, was planned, or follows chosen methods */
-    } cases[] = {
-        {DEFINED(), DEFINED(.moderators = {&texts[1], 1}), "---"},
-        {DEFINED(.moderators = {&texts[1], 1}), DEFINED(), "-p-"},
-        {DEFINED(.times = {texts, 1}), DEFINED(.times = {texts, 2}), "---"},
-        {DEFINED(.times = {texts, 2}), DEFINED(.times = {texts, 1}), "-p-"},
-        {DEFINED(), {.measure.value = EVD_EFFECT_RD}, "-p-"},
-        {DEFINED(), DEFINED(.conversions = &medians), "---"},
-        {DEFINED(.prediction.value = EVD_PREDICTION_T), DEFINED(), "---"},
-        {DEFINED(), DEFINED(.experiments_apart = true), "---"},
-        {DEFINED(.asymmetry_test.value = PETERS), DEFINED(.asymmetry_test.value = EGGER), "---"},
-        {DEFINED(.asymmetry_test.value = PETERS), DEFINED(.asymmetry_test.value = UNTESTED), "--m"},
-        {{.measure.value = EVD_EFFECT_PROPORTION, .glmm = true}, {.measure.value = EVD_EFFECT_PROPORTION}, "---"},
-        {{.measure.value = EVD_EFFECT_PROPORTION}, {.measure.value = EVD_EFFECT_PROPORTION, .glmm = true}, "---"},
-        {DEFINED(), DEFINED(.hartung_knapp = true), "--m"},
-        {DEFINED(.model.value = EVD_POOLING_INVERSE_VARIANCE), DEFINED(), "-p-"},
-        {DEFINED(), CORRELATED("0.5"), "--m"},
-        {CORRELATED("0.5"), CORRELATED("0.8"), "-p-"},
-    };
-    struct evd_review_methods chosen = {.model.value = EVD_POOLING_REML, .regression_test = true};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
-        for (const char *each = "lpm", *expected = cases[i].amends; *each != '\0'; each++, expected++) {
-            struct evd_review_methods *methods = *each == 'm' ? &chosen : NULL;
-            struct evd_analysis before = {.version = 1, .definition = &cases[i].was},
-                                after = {.version = 2, .definition = &cases[i].is};
-            const struct evd_plan_ends ends = {
-                .basis = *each == 'p' ? EVD_BASIS_PLANNED : EVD_BASIS_NONE,
-                .before = &(struct evd_analysis_plan){.analyses = {&before, 1}, .methods = methods},
-                .after = &(struct evd_analysis_plan){.analyses = {&after, 1}, .methods = methods}};
-            const struct evd_protocol_change change = evd_plan_change(ends, before.id, arena());
-            ck_assert_msg((change.amendment.summary.size_bytes > 0) == (*expected != '-'), "case %zu, %c", i, *each);
-        }
+static const char *first_choice(size_t analysis_count, enum evd_compared_parts parts) {
+    struct evd_analysis_definition definition = DEFINED();
+    struct evd_analysis analysis = {.definition = &definition};
+    struct evd_review_methods knapp = {.model.value = EVD_POOLING_REML, .hartung_knapp = true, .regression_test = true};
+    const struct evd_plan_ends ends = {.parts = parts,
+                                       .before = &(struct evd_analysis_plan){.analyses = {&analysis, analysis_count}},
+                                       .after = &(struct evd_analysis_plan){.methods = &knapp}};
+    return string(evd_plan_change(ends, evd_methods_subject(), arena()).amendment.summary);
+}
+
+START_TEST(the_first_methods_change_only_defaults_that_an_analysis_used) {
+    ck_assert_str_eq(first_choice(0, EVD_STATED_PARTS), "");
+    ck_assert_str_eq(first_choice(1, EVD_STATED_PARTS), "The statistical methods were changed.");
+    ck_assert_str_eq(first_choice(1, EVD_ALL_PARTS), "The statistical methods were chosen.");
 }
 END_TEST
 
@@ -340,106 +303,96 @@ START_TEST(a_glmm_that_a_change_of_the_methods_skipped_has_not_changed) {
     struct evd_review_methods wald = {.model.value = EVD_POOLING_REML}, knapp = wald;
     knapp.hartung_knapp = true;
     const struct evd_plan_ends ends = {
-        .basis = EVD_BASIS_EXPLAINED,
+        .parts = EVD_ALL_PARTS,
         .before = &(struct evd_analysis_plan){.analyses = {&before, 1}, .methods = &wald},
         .after = &(struct evd_analysis_plan){.analyses = {&renamed, 1}, .methods = &knapp}};
     ck_assert_str_eq(string(evd_plan_change(ends, before.id, arena()).amendment.summary), "");
 }
 END_TEST
 
-/* One analysis after each command, the first of which adds it. Command n has stamp 10 * n + 10. */
-struct state {
-    bool is_absent, hartung_knapp, without_high_risk, has_reason, is_imported;
-    size_t period;
+/*
+ * A history is written as the criteria after each edit, one letter each, or "-" for none. "|" fixes the protocol, "!"
+ * gives the edit before it a reason, and "." confirms all before it.
+ */
+struct criteria_edit {
+    char before, after;
 };
 
-enum { BEGUN = 5, PLANNED = 15, NOT_BEGUN = 1000 }; /* when the work begins */
-
-static const struct state absent = {.is_absent = true}, plain, knapp = {.hartung_knapp = true},
-                          low_risk = {.without_high_risk = true},
-                          both = {.hartung_knapp = true, .without_high_risk = true};
-
-static struct evd_protocol_change compare_states(const struct state *was, const struct state *is,
-                                                 enum evd_plan_basis basis) {
-    struct evd_analysis_definition definitions[2];
-    for (size_t i = 0; i < 2; i++) {
-        const struct state *state = i == 0 ? was : is;
-        definitions[i] = (struct evd_analysis_definition){.name = EVD_TEXT("Pain"),
-                                                          .measure = evd_name_of(EVD_EFFECT_MD),
-                                                          .hartung_knapp = state->hartung_knapp,
-                                                          .without_high_risk = state->without_high_risk};
-    }
-    return change_at(basis, was->is_absent ? NULL : &definitions[0], is->is_absent ? NULL : &definitions[1]);
+static struct evd_protocol_change compare_letters(char was, char is, enum evd_compared_parts parts) {
+    struct evd_profile_definition before = {.criteria = {&was, was != '-'}}, after = {.criteria = {&is, is != '-'}};
+    return evd_criteria_change(&(struct evd_profile_version){.definition = &before},
+                               &(struct evd_profile_version){.definition = &after}, EVD_TEXT("All"), parts, arena());
 }
 
 static struct evd_protocol_change compare_ends(void *self, const struct evd_plan_edit *first,
-                                               const struct evd_plan_edit *last, enum evd_plan_basis basis) {
+                                               const struct evd_plan_edit *last, enum evd_compared_parts parts) {
+    const struct criteria_edit *start = first->source, *end = last->source;
     (void)self;
-    return compare_states((const struct state *)first->source - 1, last->source, basis);
+    return compare_letters(start->before, end->after, parts);
 }
 
-/* "COMMAND: LINES THAT CAME, or the summary; " for each amendment, and then the undone settings. */
-static const char *net_of(evd_stamp began, const struct state *states, size_t count) {
-    struct evd_plan_edit *edits = EVD_NEW_ARRAY(arena(), struct evd_plan_edit, count);
-    for (size_t i = 1; i < count; i++) {
-        edits[i] = (struct evd_plan_edit){.change = compare_states(&states[i - 1], &states[i], EVD_BASIS_EXPLAINED),
-                                          .began = began,
-                                          .period = states[i].period,
-                                          .follows_own_version = states[i].period > 0,
-                                          .has_reason = states[i].has_reason,
-                                          .is_imported = states[i].is_imported,
-                                          .source = &states[i]};
-        edits[i].change.amendment.id = (evd_uuid){{(uint8_t)i}};
-        edits[i].change.amendment.stamp = 10 * i;
+/* "BEFORE>AFTER " for each amendment, and "?" if a confirmation is needed. */
+static const char *net_of(const char *story, bool is_marked) {
+    enum { MOST_EDITS = 10 };
+    struct evd_plan_edit edits[MOST_EDITS];
+    struct criteria_edit sources[MOST_EDITS];
+    struct evd_plan_history history = {.edits = edits, .is_marked = is_marked, .compare = compare_ends};
+    size_t period = 0;
+    for (char last = '-'; *story != '\0'; story++) {
+        const size_t at = history.edit_count;
+        if (*story == '|') period++;
+        if (*story == '!') edits[at - 1].has_reason = true;
+        if (*story == '.') history.confirmed = at;
+        if (strchr("|!.", *story) != NULL) continue;
+        sources[at] = (struct criteria_edit){.before = last, .after = *story};
+        edits[at] = (struct evd_plan_edit){
+            .change = compare_letters(last, *story, EVD_ALL_PARTS), .period = period, .source = &sources[at]};
+        edits[at].change.amendment.id = (evd_uuid){{(uint8_t)at}};
+        edits[at].change.amendment.stamp = ++history.edit_count;
+        last = *story;
     }
-    const struct evd_net_changes net = evd_net_changes_of(
-        (struct evd_plan_history){.edits = edits + 1, .edit_count = count - 1, .compare = compare_ends}, arena());
+    const struct evd_net_changes net = evd_net_changes_of(history, arena());
     const char *text = "";
-    for (const struct evd_amendment *each = net.items; each < net.items + net.count; each++)
-        text = evd_text_print(arena(), "%s%d: %s; ", text, (int)each->stamp / 10 - 1,
-                              string(each->after.size_bytes > 0 ? each->after : each->summary))
-                   .bytes;
-    return evd_text_print(arena(), "%s%d undone", text, (int)net.undone_count).bytes;
+    for (const struct evd_amendment *each = net.amendments.items; each < net.amendments.items + net.amendments.count;
+         each++)
+        text = evd_text_print(arena(), "%s%s>%s ", text, string(each->before), string(each->after)).bytes;
+    return evd_text_print(arena(), "%s%s", text, net.needs_confirmation ? "?" : "").bytes;
 }
 
-#define NET_OF(began, ...)                                                                                             \
-    net_of(began, (struct state[]){absent, __VA_ARGS__},                                                               \
-           1 + sizeof((struct state[]){__VA_ARGS__}) / sizeof(struct state))
-
-START_TEST(settings_that_were_undone_are_counted_and_are_no_amendments) {
-    ck_assert_str_eq(NET_OF(PLANNED, both, knapp, both, low_risk, both), "2 undone");
-    ck_assert_str_eq(NET_OF(PLANNED, knapp, plain, knapp, plain, knapp), "1 undone");
-    ck_assert_str_eq(NET_OF(PLANNED, both, low_risk, plain, low_risk), "1: Interval: Wald; 1 undone");
-    ck_assert_str_eq(NET_OF(PLANNED, both, knapp, plain),
-                     "2: Interval: Wald\nStudies at high risk of bias: included; 0 undone");
-    ck_assert_str_eq(NET_OF(BEGUN, plain, knapp, absent), "1 undone");
-}
-END_TEST
-
-START_TEST(an_analysis_is_a_plan_if_the_team_entered_it_before_the_work_or_published_it) {
-    const struct state imported = {.is_imported = true}, removed_later = {.is_absent = true, .period = 1};
-    ck_assert_str_eq(NET_OF(PLANNED, plain, knapp, absent), "2: The analysis “Pain” was removed.; 0 undone");
-    ck_assert_str_eq(NET_OF(NOT_BEGUN, knapp, plain, absent), "0 undone");
-    ck_assert_str_eq(NET_OF(BEGUN, knapp, plain), "0 undone");
-    ck_assert_str_eq(NET_OF(PLANNED, imported, absent), "0 undone");
-    ck_assert_str_eq(NET_OF(BEGUN, plain, removed_later), "1: The analysis “Pain” was removed.; 0 undone");
-}
-END_TEST
-
-START_TEST(a_version_or_a_reason_ends_an_amendment) {
-    const struct state updated = {.hartung_knapp = true, .period = 1},
-                       explained = {.without_high_risk = true, .has_reason = true};
-    ck_assert_str_eq(NET_OF(PLANNED, knapp, plain, updated), "1: Interval: Wald; 2: Interval: Hartung-Knapp; 0 undone");
-    ck_assert_str_eq(NET_OF(PLANNED, both, explained, plain),
-                     "1: Interval: Wald; 2: Studies at high risk of bias: included; 0 undone");
-    ck_assert_str_eq(NET_OF(PLANNED, both, explained, both), "1 undone");
-}
-END_TEST
-
-START_TEST(a_change_that_somebody_explained_stays_an_amendment) {
-    const struct state added = {.has_reason = true}, explained = {.without_high_risk = true, .has_reason = true};
-    ck_assert_str_eq(NET_OF(BEGUN, added, knapp), "0: The analysis “Pain” was added.; 0 undone");
-    ck_assert_str_eq(NET_OF(BEGUN, plain, explained), "1: Studies at high risk of bias: left out; 0 undone");
+START_TEST(an_amendment_is_a_net_difference_from_a_fixed_protocol) {
+    static const struct {
+        const char *story;
+        bool is_marked;
+        const char *expected;
+    } cases[] = {
+        {"A", false, ""},
+        {"ABC", false, "?"},
+        {"ABC.", false, ""},
+        {"AB.C", false, "?"},
+        {"AB|CD", true, "B>D "},
+        {"AB|CD", false, "B>D ?"},
+        {"AB|", true, "?"},
+        {"A|BA", true, "?"},
+        {"A|B|A", true, "A>B B>A "},
+        {"A|-B", true, "A>B "},
+        /* What the fixed protocol left empty. */
+        {"|A", true, ""},
+        {"|AB", true, "?"},
+        {"|AB|C", true, "B>C ?"},
+        /* Reasons. */
+        {"AB|C!D", true, "B>C C>D "},
+        {"ABC!D", false, "B>C ?"},
+        {"ABC!D.", false, "B>C "},
+        {"AB!", false, "A>B "},
+        {"AB!|", true, "A>B "},
+        {"|A!", true, ">A "},
+        {"AB!A", false, "?"},
+        {"A|B!A", true, "?"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const char *found = net_of(cases[i].story, cases[i].is_marked);
+        ck_assert_msg(strcmp(found, cases[i].expected) == 0, "%s gives “%s”", cases[i].story, found);
+    }
 }
 END_TEST
 
@@ -462,16 +415,14 @@ START_TEST(joined_changes_repeat_no_setting_and_keep_each_typed_reason_whole) {
 END_TEST
 
 EVD_TEST_MAIN("domain: amendments", joined_changes_repeat_no_setting_and_keep_each_typed_reason_whole,
-              a_change_that_somebody_explained_stays_an_amendment,
-              stating_the_question_is_no_change_but_clearing_and_restating_it_is,
+              stating_the_question_changes_nothing_stated_but_clearing_it_does,
+              the_first_criteria_change_nothing_stated_even_with_other_reasons,
               the_kind_of_question_changes_only_if_it_was_stated, an_event_or_a_rank_changes_only_if_it_was_stated,
               a_first_event_is_a_change_only_if_it_reverses_the_sides_of_counts, criteria_are_compared_by_line,
               a_long_change_is_cut_between_characters, only_the_listed_outcomes_of_a_form_count,
               a_renamed_outcome_is_neither_removed_nor_added,
               a_removal_is_reported_although_another_outcome_takes_the_label,
               an_analysis_changes_with_its_method_and_not_with_its_name_or_layout,
-              each_method_has_its_own_name_and_lines, only_what_the_protocol_stated_is_amended,
+              each_method_has_its_own_name_and_lines, the_first_methods_change_only_defaults_that_an_analysis_used,
               a_glmm_that_a_change_of_the_methods_skipped_has_not_changed,
-              settings_that_were_undone_are_counted_and_are_no_amendments,
-              an_analysis_is_a_plan_if_the_team_entered_it_before_the_work_or_published_it,
-              a_version_or_a_reason_ends_an_amendment)
+              an_amendment_is_a_net_difference_from_a_fixed_protocol)

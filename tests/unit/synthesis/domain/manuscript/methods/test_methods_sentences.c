@@ -64,7 +64,7 @@ static const char *text_now(void) {
     evd_methods_write_selection(&review.methods, builder);
     evd_methods_write_collection(&review.methods, builder);
     evd_methods_write_bias(&review.methods, builder);
-    evd_declarations_write(&(struct evd_methods){.protocol = &review.protocol}, false, builder);
+    evd_declarations_write(&(struct evd_methods){.protocol = &review.protocol}, builder);
     evd_methods_write_strategies(&review.methods, builder);
     return text_of(builder);
 }
@@ -425,7 +425,7 @@ START_TEST(the_declarations_say_only_what_the_authors_stated) {
     review.protocol.amendments.items = &amendment;
     review.protocol.amendments.count = 1;
     expect("Table 1 lists the amendments", true);
-    removes("[Say whether the protocol was amended: no amendment is recorded.");
+    removes("[Say whether the protocol was amended: check its history");
     review.statements.funding = EVD_TEXT("None");
     removes("[State the support");
     review.statements.interests = EVD_TEXT("None");
