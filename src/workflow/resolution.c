@@ -63,12 +63,11 @@ static struct stored read_stored(struct evd_call *call, struct evd_resolution_so
 
 struct evd_resolution_basis evd_basis_read(struct evd_call *call, const struct evd_gold_task *task,
                                            struct evd_uuids inputs) {
-    (void)call;
-    (void)task;
     return (struct evd_resolution_basis){.inputs = inputs,
                                          .by_value = true,
                                          .scores_all = true,
-                                         .by_outcome = true};
+                                         .by_outcome = true,
+                                         .arms = evd_arm_lineup_read(call, task->gold, inputs)};
 }
 
 struct evd_based_resolution evd_resolution_read(struct evd_call *call, struct evd_resolution_source source,
@@ -132,6 +131,7 @@ struct evd_contradictions evd_gold_contradictions_read(struct evd_call *call, co
         return (struct evd_contradictions){0};
     both.before.rules = evd_gold_rules(gold);
     both.before.arms = gold->arms;
+    both.after.arms = evd_arm_lineup_read(call, gold->base.id, inputs);
     both.before.mapped_seq = gold->mapped_seq;
     const struct evd_candidate published = evd_gold_candidate(gold, answers.revisions, evd_call_arena(call));
     return evd_gold_contradictions(&published, saved == NULL ? NULL : saved->resolution, &both.before, &both.after,

@@ -6,6 +6,7 @@
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/gold_standing.h"
+#include "evidenced/workflow/lineage.h"
 
 enum { BATCH = 32, BATCH_ANSWERS = 1000 };
 _Static_assert((EVD_LIMIT_PINS + BATCH_ANSWERS) * 2 + BATCH * 200 <= EVD_LIMIT_WRITES, "a batch fits one commit");
@@ -96,6 +97,7 @@ static struct approval read_approval(struct evd_call *call, const struct evd_tas
 struct evd_gold_publication *evd_gold_read_unanimous(struct evd_call *call, const struct evd_task_reads *read,
                                                      struct evd_comparison *comparison, struct evd_uuids inputs,
                                                      evd_uuid publisher) {
+    comparison->arms = evd_arm_lineup_read(call, read->task->gold, inputs);
     return read_approval(call, read, comparison, NULL, snapshot_of(comparison, inputs, publisher), true).publication;
 }
 
@@ -138,6 +140,7 @@ static void prepare(struct evd_call *call, struct evd_phase_step *step, size_t a
         return;
     }
     comparison->row_count = 0;
+    comparison->arms = evd_arm_lineup_read(call, read->task->gold, inputs);
     struct evd_gold_snapshot snapshot = snapshot_of(comparison, inputs, step->operation->requested_by);
     if (carry_choices(call, batch, at, &snapshot)) {
         const struct approval approval =

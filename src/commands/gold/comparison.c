@@ -113,11 +113,11 @@ static void comparison_read(struct evd_call *call) {
     const struct evd_gold_task *task = evd_task_find(state->study, call->ids.form);
     EVD_WANT(call, RECONCILIATION_VERSION, task->saved, &state->saved);
     state->current = evd_task_inputs_read(call, state->study, call->ids.form);
-    struct evd_resolution_basis shown = {
-        .inputs = state->current, .by_value = true, .scores_all = true, .by_outcome = true};
-    if (task->claim != NULL && evd_uuid_equal(task->claim->editor, call->caller)) shown = evd_task_basis(task);
+    const bool is_editor = task->claim != NULL && evd_uuid_equal(task->claim->editor, call->caller);
+    const struct evd_resolution_basis shown =
+        is_editor ? evd_task_basis(task) : evd_basis_read(call, task, state->current);
     state->comparison = evd_task_comparison_read(call, state->study, state->form);
-    state->comparison.rules = evd_basis_rules(&shown);
+    evd_comparison_use_basis(&state->comparison, &shown);
     state->outcome = evd_candidates_read(call, shown.inputs, &state->comparison);
     if (state->outcome.code == EVD_OK && hides_candidate(call, state)) state->outcome = evd_blinded();
     if (state->outcome.code != EVD_OK) return;

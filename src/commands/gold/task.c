@@ -182,6 +182,7 @@ static void start_derive(struct evd_call *call) {
         task->inputs = state->basis.inputs;
         task->scores_all = state->basis.scores_all;
         task->by_outcome = state->basis.by_outcome;
+        task->arms = state->basis.arms;
     }
     evd_task_write(call, &state->read, 0);
 }

@@ -318,6 +318,17 @@ START_TEST(final_answers_stand_and_the_to_do_lists_end_all_work) {
 }
 END_TEST
 
+START_TEST(an_arm_leaves_a_total_only_when_its_removal_is_finalised) {
+    const struct seeds seeds = chosen_seeds();
+    for (unsigned seed = seeds.first; seed <= seeds.last; seed++) {
+        struct chain chain;
+        open_house(&chain, seed);
+        standing_run_arms(&chain);
+        delete_and_close(&chain);
+    }
+}
+END_TEST
+
 EVD_TEST_MAIN("chain", a_link_outlives_a_publication_a_completed_stage_and_a_restore,
               additions_are_answered_or_fall_to_the_reconciler_and_a_unit_is_corrected,
               a_saved_resolution_blocks_completion_only_while_it_has_candidates,
@@ -325,4 +336,5 @@ EVD_TEST_MAIN("chain", a_link_outlives_a_publication_a_completed_stage_and_a_res
               every_reader_agrees_about_every_study_and_every_stage_can_be_completed,
               every_mark_and_the_methods_follow_what_members_could_read,
               late_answers_are_independent_only_if_nobody_could_read_them,
-              final_answers_stand_and_the_to_do_lists_end_all_work)
+              final_answers_stand_and_the_to_do_lists_end_all_work,
+              an_arm_leaves_a_total_only_when_its_removal_is_finalised)

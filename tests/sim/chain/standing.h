@@ -7,7 +7,8 @@
 
 #include "steps.h"
 
-/* What the form can ask: a choice, some numbers about the study, and listed outcomes. The arms never change. */
+/* What the form can ask: a choice, some numbers about the study, and listed outcomes. Only standing_arms.c changes
+ * arms. */
 enum { FUNDING, FIRST_NUMBER, FIRST_OUTCOME = FIRST_NUMBER + 4, ITEMS = FIRST_OUTCOME + 4 };
 enum { TRIALS = 3, PEOPLE = 7, NOBODY = ADMIN, OPTIONS = 4, MAX_LOADS = 4 };
 enum { BLANK, PLACEBO_EVENTS = 50 };
@@ -190,5 +191,8 @@ void standing_finish(struct standing *model);
 uint64_t standing_run(struct chain *chain);
 
 void standing_expect_every_step(uint64_t succeeded);
+
+/** The scenario in which the arms change instead. Runs one seed on an empty house. */
+void standing_run_arms(struct chain *chain);
 
 #endif
