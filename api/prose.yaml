@@ -781,6 +781,14 @@ schemas:
           value: {$ref: "#/components/schemas/AnswerValue"}
           notes: {type: string, description: The answer's note.}
           quotes: {type: array, description: The answer's quotes., items: {$ref: "#/components/schemas/Quote"}}
+  EncodingSample:
+    type: object
+    description: Some of a file's lines, as they read in one encoding.
+    required: [name, label, lines]
+    properties:
+      name: {type: string, description: The value for `encoding`.}
+      label: {type: string, description: "Its name for people, such as Western European."}
+      lines: {type: array, description: "The first that is not valid, and those in which the encodings differ. Long ones are cut.", items: {type: string}}
   ValidationError:
     type: object
     description: One validation error.
@@ -798,6 +806,10 @@ schemas:
       row: {type: integer, description: "For a file, the row number; in RIS, the record's first line."}
       column: {type: string, description: "For a file, the column name or tag."}
       candidates: {type: string, description: "With `ambiguousDelimiter`, the possible delimiters."}
+      encodings:
+        type: array
+        description: "With `invalidUtf8`: the same lines of the file in each usual encoding that it may be in, Western European first. Let a person choose, and send the file again with `encoding`."
+        items: {$ref: "#/components/schemas/EncodingSample"}
       asks:
         type: object
         description: "With `openQuestion`: the question. Without options, any text answers it."

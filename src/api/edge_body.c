@@ -33,21 +33,24 @@ static struct evd_text cut(struct evd_text *rest, char at) {
     return evd_text_trim(before);
 }
 
-static bool is_detected_charset(struct evd_text name) {
-    static const char *const detected[] = {"utf-8",    "us-ascii",     "utf-16",    "utf-16le",
-                                           "utf-16be", "windows-1252", "iso-8859-1"};
+static bool is_ignorable_charset(struct evd_text name) {
+    static const char *const ignorable[] = {"utf-8",    "us-ascii",     "utf-16",    "utf-16le",
+                                            "utf-16be", "windows-1252", "iso-8859-1"};
     if (name.size_bytes > 2 && name.bytes[0] == '"' && name.bytes[name.size_bytes - 1] == '"')
         name = (struct evd_text){name.bytes + 1, name.size_bytes - 2};
-    for (size_t i = 0; i < EVD_COUNT_OF(detected); i++)
-        if (evd_text_equal_ignoring_case(name, evd_text_from(detected[i]))) return true;
+    for (size_t i = 0; i < EVD_COUNT_OF(ignorable); i++)
+        if (evd_text_equal_ignoring_case(name, evd_text_from(ignorable[i]))) return true;
     return false;
 }
 
-/* The reader detects the encoding itself, so a charset that it would not detect is refused rather than misread. */
+/*
+ * HTTP libraries add a charset without looking at the file, so only the parameter `encoding` names one. A file in these
+ * is read correctly or asked about. One in another charset could pass for UTF-8, and is refused.
+ */
 static bool has_readable_charset(struct evd_text parameters) {
     while (parameters.size_bytes > 0) {
         struct evd_text value = cut(&parameters, ';'), name = cut(&value, '=');
-        if (evd_text_equal_ignoring_case(name, EVD_TEXT("charset")) && !is_detected_charset(evd_text_trim(value)))
+        if (evd_text_equal_ignoring_case(name, EVD_TEXT("charset")) && !is_ignorable_charset(evd_text_trim(value)))
             return false;
     }
     return true;

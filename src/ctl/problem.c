@@ -2,6 +2,7 @@
 
 #include "ask.h"
 #include "evidenced/base/array.h"
+#include "evidenced/formats/table.h"
 #include "say.h"
 #include "target.h"
 
@@ -69,6 +70,25 @@ const char *evd_ctl_why(struct evd_ctl *ctl, const struct evd_ctl_answer *answer
     return evd_text_print(&ctl->arena, "%s: %s", outcome, detail).bytes;
 }
 
+void evd_ctl_tell_encoding(struct evd_ctl *ctl, const struct evd_encoding_sample *sample) {
+    evd_ctl_add(ctl, "--encoding %s (%s)", sample->name, sample->label);
+    for (size_t i = 0; i < sample->line_count; i++)
+        evd_ctl_add(ctl, "    " EVD_TEXT_FMT, EVD_TEXT_ARG(sample->lines[i]));
+}
+
+static void tell_encodings(struct evd_ctl *ctl, const json_t *encodings) {
+    for (size_t i = 0; i < json_array_size(encodings); i++) {
+        const json_t *encoding = json_array_get(encodings, i), *given = json_object_get(encoding, "lines");
+        struct evd_text *lines = EVD_NEW_ARRAY(&ctl->arena, struct evd_text, json_array_size(given));
+        struct evd_encoding_sample sample = {
+            .name = evd_ctl_member(encoding, "name"), .label = evd_ctl_member(encoding, "label"), .lines = lines};
+        for (size_t at = 0; at < json_array_size(given); at++)
+            if (json_is_string(json_array_get(given, at)))
+                lines[sample.line_count++] = evd_text_from(json_string_value(json_array_get(given, at)));
+        evd_ctl_tell_encoding(ctl, &sample);
+    }
+}
+
 /* `/questions/1/id: There is … (code)`, `row 7, column doi: …`. */
 static void tell_error(struct evd_ctl *ctl, const json_t *error) {
     const char *pointer = evd_ctl_member(error, "pointer"), *column = evd_ctl_member(error, "column");
@@ -78,6 +98,7 @@ static void tell_error(struct evd_ctl *ctl, const json_t *error) {
                 has_row && has_column ? ", " : "", has_column ? "column " : "", column,
                 has_row || has_column || has_pointer ? ": " : "", advised(ctl, error, "message"),
                 evd_ctl_member(error, "code"), candidates.size_bytes > 0 ? ": " : "", candidates.bytes);
+    tell_encodings(ctl, json_object_get(error, "encodings"));
 }
 
 static void tell_errors(struct evd_ctl *ctl, const json_t *problem) {

@@ -18,6 +18,11 @@ struct evd_ctl_verdict evd_ctl_judge(const struct evd_ctl_call *call, const stru
 /** A few words on why it did not work: "Connection refused", "Busy". In the arena. */
 const char *evd_ctl_why(struct evd_ctl *ctl, const struct evd_ctl_answer *answer);
 
+struct evd_encoding_sample;
+
+/** The option for this encoding, and the lines as it reads them, on standard error. */
+void evd_ctl_tell_encoding(struct evd_ctl *ctl, const struct evd_encoding_sample *sample);
+
 /** How to repeat this run so that it goes on where it stopped, on standard error. Nothing when it has no key. */
 void evd_ctl_tell_key(struct evd_ctl *ctl);
 

@@ -14,10 +14,12 @@ enum { IMPORTING_SECONDS = 900, SHOWN_OPTIONS = 12 };
 /* `answers` is JSON, or NULL if they go before the file. */
 static struct evd_text query_of(struct evd_ctl *ctl, const char *answers) {
     const char *path = ctl->operands[0], *slash = strrchr(path, '/'), *name = evd_ctl_value(ctl, EVD_CTL_OPTION_NAME);
+    const char *encoding = evd_ctl_value(ctl, EVD_CTL_OPTION_ENCODING);
     const struct evd_text file_name = evd_text_from(slash == NULL ? path : slash + 1);
     struct evd_buffer query;
     evd_buffer_init(&query, &ctl->arena, 256);
     if (answers != NULL) evd_ctl_query(&query, "answers", evd_text_from(answers));
+    if (encoding != NULL) evd_ctl_query(&query, "encoding", evd_text_from(encoding));
     if (name != NULL) evd_ctl_query(&query, "name", evd_text_from(name));
     if (strcmp(path, "-") != 0 && evd_text_is_utf8(file_name)) evd_ctl_query(&query, "fileName", file_name);
     return evd_buffer_text(&query);
@@ -324,7 +326,7 @@ const struct evd_ctl_verb evd_ctl_verb_project_import = {
     .least = 1,
     .most = 1,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(NAME) | EVD_CTL_TAKES(ANSWER) | EVD_CTL_TAKES(RECIPES) |
-             EVD_CTL_TAKES(SAVE_RECIPES) | EVD_CTL_TAKES(DRY_RUN),
+             EVD_CTL_TAKES(SAVE_RECIPES) | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(ENCODING),
     .summary = "Create a project from a sheet of results or a RevMan file, and print its id last.",
     .details =
         "Reads CSV, TSV, XLSX, RevMan 5 files and RevMan data packages. Prints how the file was read, the totals "

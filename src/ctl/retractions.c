@@ -40,8 +40,11 @@ static enum evd_ctl_exit load(struct evd_ctl *ctl) {
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_LOAD_RETRACTION_LIST, NULL, NULL);
     struct evd_ctl_progress progress;
     struct evd_ctl_answer answer;
-    if (evd_ctl_has(ctl, EVD_CTL_OPTION_FORCE))
-        call.path = evd_text_print(&ctl->arena, "%s?force=true", call.path).bytes;
+    const char *encoding = evd_ctl_value(ctl, EVD_CTL_OPTION_ENCODING);
+    struct evd_buffer query = evd_buffer_of(&ctl->arena, 64);
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_FORCE)) evd_ctl_query(&query, "force", EVD_TEXT("true"));
+    if (encoding != NULL) evd_ctl_query(&query, "encoding", evd_text_from(encoding));
+    call.path = evd_text_print(&ctl->arena, "%s" EVD_TEXT_FMT, call.path, EVD_TEXT_ARG(evd_buffer_text(&query))).bytes;
     evd_ctl_progress_init(&progress, "Loading", true);
     call.content_type = "text/csv";
     call.silence_s = LOADING_SECONDS;
@@ -63,7 +66,7 @@ const struct evd_ctl_verb evd_ctl_verb_retractions_load = {
     .operand = EVD_CTL_OPERAND_FILE,
     .least = 1,
     .most = 1,
-    .takes = EVD_CTL_READING | EVD_CTL_TAKES(FORCE),
+    .takes = EVD_CTL_READING | EVD_CTL_TAKES(FORCE) | EVD_CTL_TAKES(ENCODING),
     .summary = "Load the Retraction Watch database, and mark the retracted studies of every project.",
     .details =
         "For the operator. FILE is retraction_watch.csv, as Crossref publishes it. Loading it again changes only "

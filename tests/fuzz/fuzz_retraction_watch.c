@@ -19,8 +19,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct evd_table_refusal refusal;
     enum evd_table_next next = EVD_TABLE_REFUSED;
     evd_arena_init(&arena, EVD_TABLE_READER_BYTES);
-    if (evd_retraction_reader_open((struct evd_text){(const char *)data, size}, (struct evd_page_eviction){0},
-                                   EVD_TEXT("2026-03-01"), &arena, &reader, &refusal))
+    if (evd_retraction_reader_open((struct evd_text){(const char *)data, size}, EVD_TEXT(""),
+                                   (struct evd_page_eviction){0}, EVD_TEXT("2026-03-01"), &arena, &reader, &refusal))
         next = evd_retraction_reader_advance(reader, SIZE_MAX, &arena, &refusal);
     if (next == EVD_TABLE_REFUSED) EXPECT(refusal.message.size_bytes > 0 && evd_text_is_utf8(refusal.message));
     for (size_t shard = 0; next == EVD_TABLE_END && shard < EVD_RETRACTION_SHARDS; shard++)

@@ -13,6 +13,7 @@ import { Daemon } from './support/daemon.js';
 import { blocksOf, deleteProject, dump } from './support/dump.js';
 import {
   damaged,
+  folder,
   REFERENCES,
   RETRACTIONS,
   REVIEW_EXCESSES,
@@ -21,6 +22,7 @@ import {
   sheetOfStudies,
   tableExcesses,
   ZINC,
+  zip,
   type Excess,
   type Samples,
 } from './support/file_samples.js';
@@ -173,11 +175,22 @@ test('a cut RevMan file, an open quotation mark and 5,001 studies are each refus
   }
 });
 
-test('a damaged name of an encoding is quoted as valid text', async () => {
+/** Their files are stored or read as bytes. */
+const BINARY_ROUTES = ['uploadFile', 'uploadOutsideFigure', 'loadProject'];
+
+test('a RevMan package asks for the encoding of the one entry that is not UTF-8', async () => {
   const { admin } = await Review.create(daemon);
-  const file = Buffer.from('<?xml version="1.0" encoding="IS\xff-88"?><COCHRANE_REVIEW/>', 'latin1');
-  const { detail } = await admin.refused('Malformed', 'POST', '/v1/project-imports/preview', fileOf(file));
-  assert.equal(detail, 'The encoding "IS?-88" is not known.');
+  const entries = folder('tests/fixtures/revman/package');
+  const name = 'CD01-study-information.csv';
+  const file = fileOf(zip({ ...entries, [name]: Buffer.from(entries[name]!.toString(), 'latin1') }));
+  const path = '/v1/project-imports/preview';
+  const [error] = (await admin.refused('ValidationFailed', 'POST', path, file)).errors!;
+  assert.match(error!.message, /study-information\.csv: Line 3 is not in UTF-8/);
+  assert.match(error!.encodings![0]!.lines[0]!, /^Møller 2019/);
+  assert.deepEqual(
+    await body(admin.ask('POST', `${path}?encoding=Windows-1252`, file)),
+    await body(admin.ask('POST', path, fileOf(zip(entries)))),
+  );
 });
 
 for (const { method, operation } of fileRoutes) {
@@ -185,10 +198,8 @@ for (const { method, operation } of fileRoutes) {
   const setUp = async () => {
     const review = await Review.ready(daemon, 3);
     const route = await ROUTES[operation.operationId]!(review);
-    const send = (file: string | Uint8Array) =>
-      route.isOperators
-        ? asOperator(daemon, verb, route.path, Buffer.from(file))
-        : review.admin.finish(route.path, fileOf(file));
+    const send = (file: string | Uint8Array, path = route.path) =>
+      route.isOperators ? asOperator(daemon, verb, path, Buffer.from(file)) : review.admin.finish(path, fileOf(file));
     return { review, route, send };
   };
 
@@ -205,6 +216,24 @@ for (const { method, operation } of fileRoutes) {
     // A request that is refused whatever its file would prove nothing.
     await body(send(Object.values(route.samples)[0]!));
   });
+
+  if (!BINARY_ROUTES.includes(operation.operationId))
+    test(`${operation.operationId} asks for an encoding, and then takes it`, async () => {
+      const { route, send } = await setUp();
+      const table =
+        route.samples['table.csv'] ?? route.samples['list.csv'] ?? 'Study,Title,logOR,SE\nEk 2019,Zinc,0.2,0.1';
+      const [header, ...rows] = Buffer.from(table).toString().trim().split(/\r?\n/);
+      const file = Buffer.from([`${header},Remark`, ...rows.map((row) => `${row},Dvo\xf8\xe1k`)].join('\n'), 'latin1');
+      const { status, json: problem } = await send(file);
+      assert.deepEqual([status, problem.outcome, problem.errors[0].code], [400, 'ValidationFailed', 'invalidUtf8']);
+      const [western, central] = problem.errors[0].encodings;
+      assert.match(western.lines[0], /Dvoøák$/);
+      assert.match(central.lines[0], /Dvořák$/);
+      const reply = await send(file, `${route.path}${route.path.includes('?') ? '&' : '?'}encoding=${central.name}`);
+      // A sheet's import has further questions.
+      if (operation.operationId === 'importProject') assert.match(reply.json.detail, /leaves questions open/);
+      else await body(Promise.resolve(reply));
+    });
 
   test(`${operation.operationId} names the limit that a file exceeds`, async () => {
     const { review, route, send } = await setUp();

@@ -442,7 +442,7 @@ test('a correction moves identifiers, and names who holds one', async () => {
 test('the report names the format, encoding, columns and warnings, and each record becomes a citation', async () => {
   const at = await Review.create(daemon, 'Reported');
   const text = Buffer.from('Heading,DOI,Year,Pages,Shelf\nÜber Salz,10.2000/r,soon,,4\nUber Salz,10.2000/r,,7-9,5\n', 'latin1');
-  const { id, report } = await settled(await send(text, { at, type: 'application/octet-stream', query: '?map=Heading%3Dtitle&source=Embase' }));
+  const { id, report } = await settled(await send(text, { at, type: 'application/octet-stream', query: '?map=Heading%3Dtitle&source=Embase&encoding=Windows-1252' }));
   assert.deepEqual([report!.format.toLowerCase(), report!.encoding.toLowerCase(), report!.warned, report!.filled], ['csv', 'windows-1252', 1, 1]);
   assert.deepEqual(report!.columns.map(column => column.field), ['title', 'doi', 'year', 'pages', null]);
   const warned: Row[] = (await at.admin.get(`${at.path}/operations/${id}/rows?warned=true`)).json.items;

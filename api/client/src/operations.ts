@@ -36,7 +36,7 @@ export type ImportOptions = FollowOptions & Pick<CommandOptions, 'intent' | 'onI
   delimiter?: 'comma' | 'semicolon' | 'tab';
   /** The field to read from a column or tag, as `{ Heading: 'title', Notes: 'ignore' }`. */
   columns?: Readonly<Record<string, keyof Schemas['StudyRow'] | 'ignore'>>;
-  /** Detected unless given. */
+  /** For a file that is not UTF-8: one of the `encodings` that its refusal lists. */
   encoding?: string;
   /** Of a workbook; detected unless given. */
   sheet?: string;

@@ -11,6 +11,8 @@ export type ProjectImportOptions = Patience & RecipeOptions & {
   name?: string;
   /** By default the name of a `File`. */
   fileName?: string;
+  /** For a file that is not UTF-8: one of the `encodings` that its refusal lists. */
+  encoding?: string;
   /** To the preview's questions. */
   answers?: readonly { id: string; value: string }[];
   /** A daemon that supports only a lower level refuses the request, because it may read the file differently. */
@@ -19,13 +21,14 @@ export type ProjectImportOptions = Patience & RecipeOptions & {
 
 const IMPORT_MS = 10 * 60_000;
 
-function queryOf(file: Blob | string, { name, fileName, answers = [], minLevel }: ProjectImportOptions, line?: string) {
+function queryOf(file: Blob | string, { name, fileName, encoding, answers = [], minLevel }: ProjectImportOptions, line?: string) {
   const ownName = typeof file !== 'string' && 'name' in file ? String(file.name) : undefined;
   return {
     name: name || undefined,
     fileName: fileName || ownName || undefined,
     answers: line === undefined && answers.length > 0 ? JSON.stringify(answers) : undefined,
     minLevel,
+    encoding,
   };
 }
 

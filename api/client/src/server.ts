@@ -26,8 +26,8 @@ export class Server {
   }
 
   /** Load the Retraction Watch database. Repeating it is safe. The body is a RetractionLoadReceipt. */
-  loadRetractions(file: Blob, { force, ...options }: Patience & { force?: boolean } = {}): Promise<Fate> {
-    const path = `/v1/server/retractions${force ? '?force=true' : ''}`, headers = { 'Content-Type': 'text/csv' };
+  loadRetractions(file: Blob, { force, encoding, ...options }: Patience & { force?: boolean; encoding?: string } = {}): Promise<Fate> {
+    const path = pathOf('/v1/server/retractions', {}, { force: force || undefined, encoding }), headers = { 'Content-Type': 'text/csv' };
     return attempt(this.#wire, { method: 'PUT', path, headers, body: file, attemptMs: LOAD_MS }, options);
   }
 

@@ -1,5 +1,5 @@
 /*
- * Streaming reader for files of references. The format and the encoding are detected from the content;
+ * Streaming reader for files of references. The format is detected from the content;
  * docs/api/importing.md#formats lists them and gives the rules.
  *
  * The content is borrowed and may be a mapped file. Two arenas own all resources, so there is nothing to close.
@@ -36,7 +36,7 @@ struct evd_column_mapping {
 
 struct evd_reference_options {
     struct evd_page_eviction eviction;
-    struct evd_text encoding, sheet;           /* an iconv name, an XLSX sheet name; empty: detect */
+    struct evd_text encoding, sheet;           /* an iconv name, an XLSX sheet name; may be empty */
     const struct evd_column_mapping *mappings; /* override the known names; the field may be "ignore" */
     size_t mapping_count;
     int64_t header_row; /* of a table; 0: detect */

@@ -1,7 +1,7 @@
 /*
  * Streaming reader for tables as people save them: CSV, TSV and XLSX, detected from the content.
  *
- * It finds the encoding, the delimiter, the sheet and the header row, and marks rows that are not data. It does not
+ * It decodes the text, finds the delimiter, the sheet and the header row, and marks rows that are not data. It does not
  * know what the columns mean. docs/api/importing.md#formats has the rules. The arena owns all resources, so there is
  * nothing to close.
  */
@@ -17,6 +17,13 @@
 #define EVD_TABLE_INFLATED_BYTES (1024 * EVD_MIB) /* all parts of a workbook, inflated */
 #define EVD_TABLE_READER_BYTES   (EVD_TABLE_STRINGS_BYTES + 128 * EVD_MIB) /* cap for a reader's arena */
 
+/* Some of a file's lines, as they read in one encoding. */
+struct evd_encoding_sample {
+    const char *name, *label; /* for iconv; for people */
+    const struct evd_text *lines;
+    size_t line_count;
+};
+
 /* An error or warning with its position. */
 struct evd_table_refusal {
     enum evd_error_code code;
@@ -27,12 +34,19 @@ struct evd_table_refusal {
     struct evd_text other;       /* SAME_FIELD_TWICE: the other column's name */
     struct evd_text path, fault; /* of a recipe: where it is wrong, as in "recipes[0].arms[1]", and how */
     struct evd_text candidates;  /* AMBIGUOUS_DELIMITER: the possible delimiters, one byte each */
+    /* INVALID_UTF8: the same lines in each usual encoding that the file may be in, Western European first. */
+    const struct evd_encoding_sample *encodings;
+    size_t encoding_count;
 };
 
 /** Malformed, with the message. The members of a wrong recipe are in the arena. */
 struct evd_outcome evd_table_refusal_malformed(const struct evd_table_refusal *refusal, struct evd_arena *arena);
 
-/* Detecting the encoding scans the whole content. `evict`, if set, is called every few MiB to drop mapped pages. */
+/** A whole text file as UTF-8 with a final NUL, in the arena. Its encoding is found as that of a table. */
+bool evd_text_decode(struct evd_text content, struct evd_text encoding, struct evd_arena *arena,
+                     struct evd_text *ret_text, struct evd_table_refusal *ret_refusal);
+
+/* Checking the encoding scans the whole content. `evict`, if set, is called every few MiB to drop mapped pages. */
 struct evd_page_eviction {
     void (*evict)(void *context);
     void *context;
@@ -47,7 +61,7 @@ struct evd_table_options {
     char delimiter;                     /* 0: detect */
     bool prefers_tabs;                  /* decides when the header allows several delimiters */
     bool may_be_export;                 /* a studyId column shows that the file came from our references export */
-    struct evd_text encoding, sheet;    /* an iconv name, a sheet name; empty: detect */
+    struct evd_text encoding, sheet;    /* an iconv name, a sheet name; may be empty */
     size_t max_columns, max_cell_bytes; /* 0: EVD_LIMIT_IMPORT_COLUMNS, EVD_LIMIT_IMPORT_CELL_BYTES */
     size_t max_inflated_bytes;          /* of a workbook; 0: EVD_TABLE_INFLATED_BYTES */
     bool reads_formatting; /* encloses raised text (see evd_text_runs_join), adds a format's literals, and sets

@@ -111,6 +111,7 @@ static struct evd_outcome read_file(struct evd_load *load, struct evd_results_pr
     struct evd_review_file file = evd_load_results_file(load);
     file.shows_cells = call->media == EVD_MEDIA_IMPORT;
     struct evd_imported_review *review = evd_load_results_read(load, &file, &refusal);
+    if (review == NULL && refusal.code == EVD_ERROR_INVALID_UTF8) return evd_file_refusal(call, &refusal);
     if (review == NULL && evd_load_may_be_results(load) && evd_load_demands_results(load))
         return evd_table_refusal_malformed(&refusal, call->arena);
     if (review == NULL) {
@@ -157,7 +158,7 @@ const struct evd_command evd_command_preview_external_data = {
     .needs = EVD_CAN_ADMINISTER,
     .commit = EVD_COMMIT_READ,
     .scope = EVD_WRITES_NOTHING,
-    .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_STAGE_COMPLETED, EVD_FORM_VERSION_NOT_RENDERABLE),
+    .outcomes = EVD_OUTCOMES(EVD_FENCED, EVD_STAGE_COMPLETED, EVD_FORM_VERSION_NOT_RENDERABLE, EVD_VALIDATION_FAILED),
     .answer = &evd_type_results_preview,
     .read = preview_read,
     .refuse = preview_refuse,

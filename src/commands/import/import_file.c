@@ -33,6 +33,10 @@ static struct evd_text text_argument(const struct evd_call *call, const struct e
     return argument.count == 0 ? ((struct evd_text){0}) : argument.texts[0];
 }
 
+struct evd_text evd_file_encoding(const struct evd_call *call) {
+    return text_argument(call, &evd_parameter_encoding);
+}
+
 static void evict_body(void *call) {
     evd_call_evict_body(call);
 }
@@ -40,7 +44,7 @@ static void evict_body(void *call) {
 struct evd_table_options evd_file_options(struct evd_call *call) {
     return (struct evd_table_options){.delimiter = call->options.delimiter,
                                       .prefers_tabs = call->media == EVD_MEDIA_TSV,
-                                      .encoding = text_argument(call, &evd_parameter_encoding),
+                                      .encoding = evd_file_encoding(call),
                                       .sheet = text_argument(call, &evd_parameter_sheet),
                                       .header_row = header_row(call),
                                       .eviction = {evict_body, call}};
@@ -58,7 +62,7 @@ struct evd_outcome evd_import_file_init(struct evd_call *call, struct evd_import
                               EVD_TEXT("\"parameter\":\"map\""));
         mappings[i] = (struct evd_column_mapping){{text.bytes, at}, {equals + 1, text.size_bytes - at - 1}};
     }
-    file->options = (struct evd_reference_options){.encoding = text_argument(call, &evd_parameter_encoding),
+    file->options = (struct evd_reference_options){.encoding = evd_file_encoding(call),
                                                    .sheet = text_argument(call, &evd_parameter_sheet),
                                                    .eviction = {evict_body, call},
                                                    .header_row = header_row(call),
@@ -79,6 +83,22 @@ static void add_member(struct evd_buffer *out, const char *name, struct evd_text
     evd_json_write_string(value, out);
 }
 
+static void add_encodings(struct evd_buffer *out, const struct evd_table_refusal *refusal) {
+    if (refusal->encoding_count == 0) return;
+    evd_buffer_print(out, "%s\"encodings\":[", out->size_bytes > 0 ? "," : "");
+    for (size_t i = 0; i < refusal->encoding_count; i++) {
+        const struct evd_encoding_sample *sample = &refusal->encodings[i];
+        evd_buffer_print(out, "%s{\"name\":\"%s\",\"label\":\"%s\",\"lines\":[", i > 0 ? "," : "", sample->name,
+                         sample->label);
+        for (size_t at = 0; at < sample->line_count; at++) {
+            if (at > 0) evd_buffer_add_byte(out, ',');
+            evd_json_write_string(sample->lines[at], out);
+        }
+        evd_buffer_print(out, "]}");
+    }
+    evd_buffer_add_byte(out, ']');
+}
+
 /* Copies the texts, which last only until the next row. */
 static void note(struct evd_errors *errors, const struct evd_table_refusal *refusal) {
     struct evd_arena *arena = errors->arena;
@@ -91,6 +111,7 @@ static void note(struct evd_errors *errors, const struct evd_table_refusal *refu
     if (refusal->row > 0) evd_buffer_print(&members, "\"row\":%lld", (long long)refusal->row);
     add_member(&members, "column", evd_text_cut(refusal->name, EVD_LIMIT_NAME_BYTES));
     add_member(&members, "candidates", refusal->candidates);
+    add_encodings(&members, refusal);
     error->members = evd_buffer_text(&members);
 }
 

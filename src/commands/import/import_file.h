@@ -11,6 +11,9 @@
 extern const struct evd_parameter evd_parameter_map, evd_parameter_encoding, evd_parameter_sheet,
     evd_parameter_header_row;
 
+/** The encoding that the request gives for its file. May be empty. */
+struct evd_text evd_file_encoding(const struct evd_call *call);
+
 /** The request's options for reading its body as a plain table. */
 struct evd_table_options evd_file_options(struct evd_call *call);
 

@@ -98,8 +98,9 @@ static void load_read(struct evd_call *call) {
 static bool open_reader(struct evd_call *call, struct load *load, struct evd_table_refusal *ret_refusal) {
     char now[EVD_TIME_TEXT_BYTES + 1];
     evd_time_format(call->now_ms, now);
-    return evd_retraction_reader_open(call->body, evd_file_options(call).eviction, (struct evd_text){now, DATE_BYTES},
-                                      &call->parts.arenas[READER_ARENA], &load->reader, ret_refusal);
+    return evd_retraction_reader_open(call->body, evd_file_encoding(call), evd_file_options(call).eviction,
+                                      (struct evd_text){now, DATE_BYTES}, &call->parts.arenas[READER_ARENA],
+                                      &load->reader, ret_refusal);
 }
 
 static void read_rows(struct evd_call *call, struct load *load) {
@@ -214,7 +215,7 @@ const struct evd_command evd_command_load_retraction_list = {
     .operator_may = true,
     .commit = EVD_COMMIT_SWAP,
     .scope = EVD_WRITES_DEFINITIONS,
-    .query = EVD_QUERY(&force),
+    .query = EVD_QUERY(&force, &evd_parameter_encoding),
     .references = true,
     .body_limit_bytes = EVD_LIMIT_RETRACTION_BODY_BYTES,
     .answer = &evd_type_retraction_load_receipt,

@@ -1,12 +1,13 @@
 #include "formats/input/source.h"
 
 #include "evidenced/base/array.h"
+#include "formats/input/encodings.h"
 
 #include <errno.h>
 #include <stdarg.h>
 #include <utf8proc.h>
 
-enum { MESSAGE_BYTES = 480, CHARACTER_BYTES = 16 };
+enum { MESSAGE_BYTES = 480, CHARACTER_BYTES = 16, DECLARATION_BYTES = 200, NAME_BYTES = 40 };
 
 bool evd_source_fail(struct evd_source *source, enum evd_error_code code, struct evd_table_place place, size_t limit) {
     if (!source->failed) source->error = evd_table_refuse(code, place, limit, source->arena);
@@ -36,6 +37,15 @@ bool evd_source_fail_recipe(struct evd_source *source, struct evd_text path, str
     return false;
 }
 
+bool evd_source_fail_in_part(struct evd_source *source, struct evd_text part, const struct evd_table_refusal *refusal) {
+    if (source->failed) return false;
+    (void)evd_source_failf(source, refusal->code, EVD_TEXT_FMT ": " EVD_TEXT_FMT, EVD_TEXT_ARG(evd_table_shown(part)),
+                           EVD_TEXT_ARG(refusal->message));
+    source->error.encodings = refusal->encodings;
+    source->error.encoding_count = refusal->encoding_count;
+    return false;
+}
+
 /* Size of the UTF-8 character at the start, or 0 if it is invalid. */
 static size_t character_bytes(struct evd_text text) {
     utf8proc_int32_t point;
@@ -43,44 +53,60 @@ static size_t character_bytes(struct evd_text text) {
     return size < 0 ? 0 : (size_t)size;
 }
 
-static bool is_utf8(struct evd_text text, struct evd_page_eviction eviction) {
-    while (text.size_bytes > 0) {
-        struct evd_text piece = evd_text_cut(text, EVD_TABLE_RECORD_BYTES);
-        if (piece.size_bytes == 0 || !evd_text_is_utf8(piece)) return false;
-        if (eviction.evict != NULL) eviction.evict(eviction.context);
-        text = tail(text, piece.size_bytes);
-    }
-    return true;
+static void evict(const struct evd_source *source) {
+    if (source->eviction.evict != NULL) source->eviction.evict(source->eviction.context);
 }
 
-/* Western text has isolated accents. Long runs of high bytes, or symbols inside words, mean another code page. */
-static void assume_windows_1252(struct evd_source *source, struct evd_page_eviction eviction) {
-    struct evd_text text = source->content;
-    size_t valid = 0, invalid = 0, unlikely = 0, run = 0, first = 0;
-    for (size_t at = 0; at < text.size_bytes; at++) {
-        char c = text.bytes[at];
-        if (at % EVD_TABLE_RECORD_BYTES == 0 && eviction.evict != NULL) eviction.evict(eviction.context);
-        run = (c & 0x80) == 0 ? 0 : run + 1;
-        if (run == 0) continue;
-        size_t size = character_bytes(tail(text, at));
-        if (size > 0) {
-            valid++;
-            at += size - 1;
-            continue;
-        }
-        if (invalid++ == 0) first = at;
-        unlikely += (run > 3 && c != text.bytes[at - 1]) || is_among(c, "\x81\x8D\x8F\x90\x9D") ||
-                    (is_letter(char_at(text, at - 1)) && is_among(c, "\x82\x84\x87\x88\x8A\x8E\x9F"));
+/* How much of the content's start is valid UTF-8. */
+static size_t span_utf8(const struct evd_source *source) {
+    struct evd_text rest = source->content;
+    for (;; evict(source)) {
+        const struct evd_text piece = evd_text_cut(rest, EVD_TABLE_RECORD_BYTES);
+        if (piece.size_bytes == 0 || !evd_text_is_utf8(piece)) break;
+        rest = tail(rest, piece.size_bytes);
     }
-    source->is_mixed = valid > invalid / 50;
-    source->encoding = "Windows-1252";
-    if (unlikely * 4 > invalid && valid <= invalid)
-        evd_source_failf(source, EVD_ERROR_INVALID_UTF8,
-                         "Line %zu: The file is not in UTF-8, UTF-16 or Windows-1252. Save it as UTF-8, or give its "
-                         "encoding (such as macintosh, windows-1251 or GBK).",
-                         count_char(head(text, first), '\n') + 1);
+    for (size_t size; rest.size_bytes > 0 && (size = character_bytes(rest)) > 0;)
+        rest = tail(rest, size);
+    return source->content.size_bytes - rest.size_bytes;
 }
 
+/* As in a browser, a declared Latin-1 means Windows-1252, which only adds characters. It lacks five control codes. */
+static const char *latin_1_of(const struct evd_source *source) {
+    for (struct evd_text rest = source->content; rest.size_bytes > 0; evict(source)) {
+        const struct evd_text piece = head(rest, EVD_TABLE_RECORD_BYTES);
+        if (find_any(piece, "\x81\x8D\x8F\x90\x9D") < piece.size_bytes) return "ISO-8859-1";
+        rest = tail(rest, piece.size_bytes);
+    }
+    return "Windows-1252";
+}
+
+/* The name in an XML declaration, or in the comment that JabRef writes. Empty if there is none. */
+static struct evd_text declared_name(struct evd_text content) {
+    struct evd_text start = head(content, DECLARATION_BYTES);
+    const bool is_xml = begins(start, "<?xml");
+    const char *key = is_xml ? "encoding" : "% Encoding:";
+    if (is_xml) start = until(start, ">");
+    if (!is_xml && !begins(start, "%")) return EVD_TEXT("");
+    start = tail(start, find(start, key) + strlen(key));
+    return head(until(tail(start, span(start, " ='\"")), " '\"\r\n"), NAME_BYTES);
+}
+
+static bool is_known(const char *encoding) {
+    iconv_t converter = strchr(encoding, '/') == NULL ? iconv_open("UTF-8", encoding) : (iconv_t)-1;
+    return converter != (iconv_t)-1 && iconv_close(converter) == 0;
+}
+
+/* For content that is not UTF-8. NULL if it declares no encoding that it can be in. */
+static const char *declared_encoding(const struct evd_source *source) {
+    const struct evd_text name = declared_name(source->content);
+    if (name.size_bytes == 0 || has_nul(name) || evd_text_equal_ignoring_case(head(name, 3), EVD_TEXT("UTF")))
+        return NULL;
+    if (evd_text_equal_ignoring_case(name, EVD_TEXT("ISO-8859-1"))) return latin_1_of(source);
+    const char *encoding = evd_text_copy(source->arena, name).bytes;
+    return is_known(encoding) ? encoding : NULL;
+}
+
+/* By the byte order mark, or else by the zero bytes that no other text has. */
 static const char *wide_encoding(struct evd_text text) {
     if (evd_text_starts_with(text, EVD_TEXT("\xFF\xFE\0\0"))) return "UTF-32LE";
     if (begins(text, "\xFF\xFE")) return "UTF-16LE";
@@ -88,6 +114,18 @@ static const char *wide_encoding(struct evd_text text) {
     if (text.size_bytes < 4 || count_char(head(text, 4), '\0') != 2) return NULL;
     if (text.bytes[1] == '\0' && text.bytes[3] == '\0') return "UTF-16LE";
     return text.bytes[0] == '\0' && text.bytes[2] == '\0' ? "UTF-16BE" : NULL;
+}
+
+static void fail_at_byte(struct evd_source *source, size_t offset) {
+    /* Text with zero bytes is in a wide encoding, so the usual ones are no choice for it. */
+    if (has_nul(head(source->content, DECLARATION_BYTES)) || wide_encoding(source->content) != NULL) {
+        (void)evd_source_failf(source, EVD_ERROR_INVALID_UTF8,
+                               "Byte %zu is not valid %s. The file is damaged, or is no text.", offset + 1,
+                               source->encoding);
+        return;
+    }
+    source->error = evd_encoding_refusal(source->content, source->encoding, offset, source->eviction, source->arena);
+    source->failed = true;
 }
 
 static bool check_signature(struct evd_source *source) {
@@ -112,7 +150,7 @@ static void close_converter(void *context) {
     if (source->converter != (iconv_t)-1) (void)iconv_close(source->converter);
 }
 
-/* A name from the file itself can hold any bytes, and messages must be UTF-8. */
+/* A name can hold any bytes, and messages must be UTF-8. */
 static const char *shown_encoding(const char *name, struct evd_arena *arena) {
     char *shown = evd_arena_copy(arena, name, strlen(name) + 1);
     for (char *c = shown; *c != '\0'; c++)
@@ -129,37 +167,51 @@ static void open_converter(struct evd_source *source) {
     source->encoding = shown_encoding(source->encoding, source->arena);
     if (source->converter == (iconv_t)-1)
         evd_source_failf(source, EVD_ERROR_UNREADABLE_FILE, "The encoding \"%s\" is not known.", source->encoding);
-    if (source->is_mixed) source->encoding = "UTF-8 and Windows-1252";
+}
+
+/*
+ * Opens a converter unless the content is UTF-8. Editors save a file as UTF-8 and leave its declaration, so that counts
+ * only for other content.
+ */
+static void choose_encoding(struct evd_source *source, struct evd_text given) {
+    const char *encoding = wide_encoding(source->content);
+    if (encoding == NULL) {
+        if (ends(source->content, "\x1A")) source->content.size_bytes--; /* DOS end of file */
+        const bool has_mark = consume(&source->content, UTF8_BOM);
+        const size_t valid_bytes = has_mark || given.size_bytes == 0 ? span_utf8(source) : SIZE_MAX;
+        if (valid_bytes == source->content.size_bytes) return;
+        encoding = given.size_bytes > 0 ? evd_text_copy(source->arena, given).bytes
+                   : has_mark           ? NULL
+                                        : declared_encoding(source);
+        if (encoding == NULL) {
+            fail_at_byte(source, valid_bytes);
+            return;
+        }
+    }
+    source->encoding = encoding;
+    open_converter(source);
 }
 
 struct evd_source *evd_source_open(struct evd_text content, struct evd_text encoding, struct evd_page_eviction eviction,
                                    struct evd_arena *arena) {
     struct evd_source *source = EVD_NEW(arena, struct evd_source);
-    *source = (struct evd_source){
-        .arena = arena, .content = content, .encoding = "UTF-8", .is_zip = begins(content, "PK\x03\x04")};
+    *source = (struct evd_source){.arena = arena,
+                                  .content = content,
+                                  .eviction = eviction,
+                                  .encoding = "UTF-8",
+                                  .is_zip = begins(content, "PK\x03\x04")};
     if (source->is_zip || !check_signature(source)) return source;
-    const char *known = encoding.size_bytes > 0 ? evd_text_copy(arena, encoding).bytes : wide_encoding(content);
-    if (known != NULL) {
-        source->encoding = known;
-        open_converter(source);
-    } else {
-        if (char_at(content, content.size_bytes - 1) == '\x1A') source->content.size_bytes--; /* DOS end of file */
-        if (!is_utf8(content, eviction)) {
-            (void)consume(&source->content, UTF8_BOM);
-            assume_windows_1252(source, eviction);
-            open_converter(source);
-        }
-    }
+    choose_encoding(source, encoding);
     evd_source_rewind(source);
     return source;
 }
 
 /* False at bytes that the encoding does not define. */
-static bool convert(struct evd_source *source, size_t most_bytes) {
+static bool convert(struct evd_source *source) {
     char *in = (char *)(uintptr_t)source->raw.bytes, *start = source->window + source->text.size_bytes, *out = start;
-    size_t in_left = most_bytes, out_left = source->window_bytes - source->text.size_bytes;
+    size_t in_left = source->raw.size_bytes, out_left = source->window_bytes - source->text.size_bytes;
     bool ok = iconv(source->converter, &in, &in_left, &out, &out_left) != (size_t)-1 || errno == E2BIG;
-    source->raw = tail(source->raw, most_bytes - in_left);
+    source->raw = tail(source->raw, source->raw.size_bytes - in_left);
     /* Windows-1255 and 1258 hold a letter back, in case a combining mark follows. */
     out_left += CHARACTER_BYTES;
     if (source->raw.size_bytes == 0) ok &= iconv(source->converter, NULL, NULL, &out, &out_left) != (size_t)-1;
@@ -167,27 +219,11 @@ static bool convert(struct evd_source *source, size_t most_bytes) {
     return ok && evd_text_is_utf8((struct evd_text){start, (size_t)(out - start)});
 }
 
-static void convert_mixed(struct evd_source *source) {
-    while (source->raw.size_bytes > 0 && source->text.size_bytes + CHARACTER_BYTES <= source->window_bytes) {
-        size_t size = character_bytes(source->raw);
-        if (size == 0 && convert(source, 1)) continue;
-        struct evd_text character = size == 0 ? EVD_TEXT("\xEF\xBF\xBD") : head(source->raw, size);
-        memcpy(source->window + source->text.size_bytes, character.bytes, character.size_bytes);
-        source->text.size_bytes += character.size_bytes;
-        source->raw = tail(source->raw, size == 0 ? 1 : size);
-    }
-}
-
 struct evd_text evd_source_peek(struct evd_source *source) {
     if (source->window != NULL && !source->failed && source->raw.size_bytes > 0 &&
         source->text.size_bytes <= EVD_TABLE_RECORD_BYTES) {
         source->text.bytes = memmove(source->window, source->text.bytes, source->text.size_bytes);
-        if (source->is_mixed)
-            convert_mixed(source);
-        else if (!convert(source, source->raw.size_bytes))
-            evd_source_failf(source, EVD_ERROR_INVALID_UTF8,
-                             "Byte %zu is not valid %s. Save the file as UTF-8, or give its encoding.",
-                             source->content.size_bytes - source->raw.size_bytes + 1, source->encoding);
+        if (!convert(source)) fail_at_byte(source, evd_source_offset(source));
     }
     return source->failed ? EVD_TEXT("") : source->text;
 }
@@ -210,4 +246,19 @@ void evd_source_rewind(struct evd_source *source) {
 
 size_t evd_source_offset(const struct evd_source *source) {
     return source->content.size_bytes - (source->window == NULL ? source->text : source->raw).size_bytes;
+}
+
+bool evd_text_decode(struct evd_text content, struct evd_text encoding, struct evd_arena *arena,
+                     struct evd_text *ret_text, struct evd_table_refusal *ret_refusal) {
+    struct evd_source *source = evd_source_open(content, encoding, (struct evd_page_eviction){0}, arena);
+    struct evd_buffer out = evd_buffer_of(arena, content.size_bytes);
+    if (source->is_zip) (void)evd_source_failf(source, EVD_ERROR_UNREADABLE_FILE, "The file is not plain text.");
+    for (struct evd_text piece; (piece = evd_source_peek(source)).size_bytes > 0;
+         evd_source_skip(source, piece.size_bytes))
+        evd_buffer_add_text(&out, piece);
+    if (source->failed)
+        *ret_refusal = source->error;
+    else
+        *ret_text = evd_text_copy(arena, evd_buffer_text(&out));
+    return !source->failed;
 }

@@ -17,16 +17,19 @@ struct evd_source {
     struct evd_arena *arena;
     struct evd_text content;
     struct evd_text raw, text; /* not yet converted; converted and not yet consumed */
+    struct evd_page_eviction eviction;
     const char *encoding;
     iconv_t converter;
     char *window; /* NULL for UTF-8 */
     size_t window_bytes;
-    bool is_mixed; /* only the bytes that are not valid UTF-8 are converted */
     bool is_zip, failed;
     struct evd_table_refusal error;
 };
 
-/** Detect the encoding, unless one is given. Check `failed` afterwards. */
+/**
+ * The encoding is that of a byte order mark, or else the given one, the file's own declaration or UTF-8. Nothing is
+ * guessed: other content fails with INVALID_UTF8, here or when its bad byte is read. Check `failed` afterwards.
+ */
 struct evd_source *evd_source_open(struct evd_text content, struct evd_text encoding, struct evd_page_eviction eviction,
                                    struct evd_arena *arena);
 
@@ -43,6 +46,9 @@ bool evd_source_fail(struct evd_source *source, enum evd_error_code code, struct
 /** The same with a message of its own. */
 bool evd_source_failf(struct evd_source *source, enum evd_error_code code, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+
+/** Refuse an archive for its entry `part`. Borrows the refusal's samples. */
+bool evd_source_fail_in_part(struct evd_source *source, struct evd_text part, const struct evd_table_refusal *refusal);
 
 /** Refuse the file for a recipe that was sent with it. The message is "PATH: FAULT". */
 bool evd_source_fail_recipe(struct evd_source *source, struct evd_text path, struct evd_text fault);

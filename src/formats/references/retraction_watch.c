@@ -70,10 +70,10 @@ static struct evd_table_refusal lacks_column(enum column column, struct evd_aren
                                   headings[column])};
 }
 
-bool evd_retraction_reader_open(struct evd_text content, struct evd_page_eviction eviction, struct evd_text today,
-                                struct evd_arena *arena, struct evd_retraction_reader **ret_reader,
-                                struct evd_table_refusal *ret_refusal) {
-    const struct evd_table_options options = {.eviction = eviction, .is_known = is_heading};
+bool evd_retraction_reader_open(struct evd_text content, struct evd_text encoding, struct evd_page_eviction eviction,
+                                struct evd_text today, struct evd_arena *arena,
+                                struct evd_retraction_reader **ret_reader, struct evd_table_refusal *ret_refusal) {
+    const struct evd_table_options options = {.eviction = eviction, .encoding = encoding, .is_known = is_heading};
     struct evd_retraction_reader *reader = EVD_NEW(arena, struct evd_retraction_reader);
     if (!evd_table_open(content, &options, arena, &reader->table, ret_refusal)) {
         if (ret_refusal->code == EVD_ERROR_NO_KNOWN_COLUMN || ret_refusal->code == EVD_ERROR_NO_HEADER)

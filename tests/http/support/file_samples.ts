@@ -8,8 +8,8 @@ export type Samples = Record<string, Buffer>;
 export type Excess = [cause: RegExp, make: () => string | Uint8Array];
 
 const MIB = 1024 * 1024;
-const zip = (entries: Record<string, Uint8Array>) => Buffer.from(zipSync(entries, { mtime: '2020-01-02' }));
-const folder = (path: string): Samples =>
+export const zip = (entries: Record<string, Uint8Array>) => Buffer.from(zipSync(entries, { mtime: '2020-01-02' }));
+export const folder = (path: string): Samples =>
   Object.fromEntries(
     readdirSync(path)
       .filter((name) => name !== 'README.md')

@@ -257,10 +257,10 @@ START_TEST(digits_stay_text) {
 }
 END_TEST
 
-START_TEST(encodings_are_detected_or_refused) {
+START_TEST(no_encoding_is_guessed) {
     static const struct example examples[] = {
-        {"title,authors\nA,B\nC,M\xFCller\n", "2 title=A authors=B\n3 title=C authors=Müller\n"},
-        {"title\nβ\nM\xFCller\n", "2 title=β\n3 title=Müller\n"},
+        {"title,authors\nA,B\nC,M\xFCller\n", "refused invalidUtf8 0 0 \n"},
+        {"title\nβ\nM\xFCller\n", "refused invalidUtf8 0 0 \n"},
         {"title\nM\x9Fller\n", "refused invalidUtf8 0 0 \n"},                /* Mac Roman */
         {"title\n\xCF\xF0\xE8\xE2\xE5\xF2\n", "refused invalidUtf8 0 0 \n"}, /* Windows-1251 */
         {"\xFF\xFEt", "refused invalidUtf8 0 0 \n"},
@@ -347,5 +347,5 @@ EVD_TEST_MAIN("tables: CSV", the_header_alone_decides_what_separates_columns, a_
               a_quotation_mark_without_end_is_named_by_the_row_it_begins_in, rows_are_counted_as_a_spreadsheet_does,
               empty_rows_are_reported_in_the_middle_and_ignored_at_the_end,
               a_row_of_more_cells_than_names_is_refused_and_one_of_fewer_is_filled_up, digits_stay_text,
-              encodings_are_detected_or_refused, a_file_without_header_or_known_names_is_refused,
+              no_encoding_is_guessed, a_file_without_header_or_known_names_is_refused,
               bounds_are_the_callers_and_never_more_than_the_house_allows, a_place_is_told_in_words)

@@ -52,7 +52,6 @@ export function readingOptions(data: FormData): ImportOptions {
     labels: mapped.filter(([, field]) => field === 'label').map(([column]) => column),
     sheet: option('sheet'),
     headerRow: Number(option('headerRow')) || undefined,
-    encoding: option('encoding'),
     delimiter: option('delimiter') as ImportOptions['delimiter'],
   };
 }

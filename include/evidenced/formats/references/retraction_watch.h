@@ -7,10 +7,12 @@
 
 struct evd_retraction_reader;
 
-/** Reads up to the header. Borrows `content`; `today` is YYYY-MM-DD. The arena holds the reader and the result. */
-bool evd_retraction_reader_open(struct evd_text content, struct evd_page_eviction eviction, struct evd_text today,
-                                struct evd_arena *arena, struct evd_retraction_reader **ret_reader,
-                                struct evd_table_refusal *ret_refusal) __attribute__((warn_unused_result));
+/** Reads up to the header. Borrows `content`; `encoding` may be empty; `today` is YYYY-MM-DD. The arena holds the
+ * reader and the result. */
+bool evd_retraction_reader_open(struct evd_text content, struct evd_text encoding, struct evd_page_eviction eviction,
+                                struct evd_text today, struct evd_arena *arena,
+                                struct evd_retraction_reader **ret_reader, struct evd_table_refusal *ret_refusal)
+    __attribute__((warn_unused_result));
 
 /** Reads up to `rows` more rows. ROW: there may be more. A refusal applies to the whole file. */
 enum evd_table_next evd_retraction_reader_advance(struct evd_retraction_reader *reader, size_t rows,

@@ -4,7 +4,7 @@ operations:
     summary: Preview the import of a sheet of results or a RevMan file
     description: |
       Changes nothing. The body is a CSV, TSV or XLSX file, a RevMan 5 file or a RevMan data package, and its content shows which.
-      `Malformed` with the cause if it cannot be read. Needs the right to create projects. See `docs/api/importing.md#importing-a-review`.
+      `Malformed` with the cause if it cannot be read, and `ValidationFailed` if it needs `encoding`. Needs the right to create projects. See `docs/api/importing.md#importing-a-review`.
     query: &query
       name: The project's name. By default the review's title, or else the file's name.
       fileName: The file's name, which the project records as its origin.

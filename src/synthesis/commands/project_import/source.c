@@ -69,11 +69,12 @@ struct evd_outcome evd_review_source_parse(struct evd_call *call) {
     return outcome;
 }
 
-static struct evd_outcome read_review(const struct evd_call *call, const struct evd_review_source *source,
+static struct evd_outcome read_review(struct evd_call *call, const struct evd_review_source *source,
                                       struct evd_arena *arena, struct evd_arena *scratch,
                                       struct evd_imported_review *ret_review) {
     const struct evd_review_file file = {.content = evd_call_file(call),
                                          .name = source->file_name,
+                                         .encoding = evd_file_encoding(call),
                                          .choices = source->choices,
                                          .choice_count = source->choice_count,
                                          .recipes = source->recipes,
@@ -95,6 +96,7 @@ static struct evd_outcome read_review(const struct evd_call *call, const struct 
                           (struct evd_text){0});
     const bool is_read = is_revman ? evd_revman_read(&file, arena, ret_review, &refusal)
                                    : evd_result_sheets_read(&file, arena, ret_review, &refusal);
+    if (!is_read && refusal.code == EVD_ERROR_INVALID_UTF8) return evd_file_refusal(call, &refusal);
     if (!is_read) return evd_table_refusal_malformed(&refusal, call->arena);
     evd_imported_scope_ask(ret_review, file.choices, file.choice_count, arena);
     return evd_ok();

@@ -2,7 +2,7 @@
 #ifndef SYNTHESIS_COMMANDS_PROJECT_IMPORT_SOURCE_H
 #define SYNTHESIS_COMMANDS_PROJECT_IMPORT_SOURCE_H
 
-#include "commands/support.h"
+#include "commands/import/import_file.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/domain/imported/project.h"
 
@@ -16,9 +16,9 @@ extern const struct evd_parameter evd_parameter_imported_name, evd_parameter_imp
 #define EVD_REVIEW_FILE_COMMAND(command_name, command_path)                                                            \
     .name = (command_name), .method = EVD_COMMAND_POST, .path = (command_path), .needs = EVD_CAN_NOTHING,              \
     .query = EVD_QUERY(&evd_parameter_imported_name, &evd_parameter_imported_file_name,                                \
-                       &evd_parameter_imported_answers, &evd_parameter_imported_min_level),                            \
+                       &evd_parameter_imported_answers, &evd_parameter_imported_min_level, &evd_parameter_encoding),   \
     .references = true, .takes_import_line = true, .body_limit_bytes = EVD_IMPORTED_FILE_BYTES,                        \
-    .parse = evd_review_source_parse
+    .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED), .parse = evd_review_source_parse
 
 enum { EVD_IMPORTED_MODEL_ARENA, EVD_IMPORTED_SCRATCH_ARENA }; /* of call->parts.arenas */
 

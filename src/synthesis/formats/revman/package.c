@@ -218,8 +218,9 @@ static void normalise_row(struct package *package) {
 
 static void read_table(struct package *package, const char *end, void (*read_row)(struct package *package)) {
     struct evd_revman_builder *builder = package->builder;
-    const struct evd_table_options options = {.is_known = is_key_column};
     const struct evd_text content = take_entry(package, end);
+    const struct evd_table_options options = {.is_known = is_key_column,
+                                              .encoding = evd_revman_encoding_of(builder, content)};
     struct evd_table *table;
     struct evd_table_refusal refusal;
     enum evd_table_next next = EVD_TABLE_REFUSED;
@@ -242,8 +243,7 @@ static void read_table(struct package *package, const char *end, void (*read_row
         evd_source_failf(builder->source, refusal.code, EVD_TEXT_FMT ": " EVD_TEXT_FMT " The file may be cut off.",
                          EVD_TEXT_ARG(evd_table_shown(package->file)), EVD_TEXT_ARG(refusal.message));
     else if (next == EVD_TABLE_REFUSED)
-        evd_source_failf(builder->source, refusal.code, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
-                         EVD_TEXT_ARG(evd_table_shown(package->file)), EVD_TEXT_ARG(refusal.message));
+        evd_source_fail_in_part(builder->source, package->file, &refusal);
 }
 
 /* Studies. */

@@ -46,6 +46,7 @@ void evd_revman_add_references(struct evd_revman_builder *builder, struct evd_te
     if (contains(ris, "\nET  - ") || contains(ris, "\nCY  - ") || contains(ris, "\nC3  - CRS"))
         evd_revman_omit_reference_details(builder);
     const struct evd_reference_options options = {.format = EVD_REFERENCE_RIS,
+                                                  .encoding = evd_revman_encoding_of(builder, ris),
                                                   .labels = &study_tag,
                                                   .label_count = 1,
                                                   .limits.rows = EVD_IMPORTED_REFERENCES + EVD_IMPORTED_STUDIES};
@@ -66,7 +67,5 @@ void evd_revman_add_references(struct evd_revman_builder *builder, struct evd_te
         }
     if (next == EVD_REFERENCES_END && open_line != 0)
         evd_revman_fail_cut(builder, where, "the reference at line", open_line);
-    if (next == EVD_REFERENCES_REFUSED)
-        evd_source_failf(builder->source, refusal.code, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
-                         EVD_TEXT_ARG(evd_table_shown(where)), EVD_TEXT_ARG(refusal.message));
+    if (next == EVD_REFERENCES_REFUSED) evd_source_fail_in_part(builder->source, where, &refusal);
 }

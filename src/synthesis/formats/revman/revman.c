@@ -4,7 +4,7 @@
 #include "evidenced/synthesis/domain/imported/shared_outcomes.h"
 #include "evidenced/synthesis/formats/input/imported_review.h"
 
-enum { SEARCHED_BYTES = 64 * 1024, DECLARATION_BYTES = 200 };
+enum { SEARCHED_BYTES = 64 * 1024 };
 
 static bool is_zip(struct evd_text content) {
     return evd_text_starts_with(content, EVD_TEXT("PK\x03\x04"));
@@ -19,16 +19,6 @@ bool evd_revman_detect(struct evd_text content, struct evd_arena *scratch) {
     for (size_t i = 0; i < start.size_bytes; i++)
         if (start.bytes[i] > 0 && start.bytes[i] < 0x7F) bytes[text.size_bytes++] = start.bytes[i];
     return begins(strip(text), "<") ? contains(text, "<COCHRANE_REVIEW") : evd_revman_is_table(content);
-}
-
-/* Editors save a file as UTF-8 and leave its declaration, so that counts only for a file that is not UTF-8. */
-static struct evd_text declared_encoding(struct evd_text content) {
-    struct evd_text declaration = until(head(content, DECLARATION_BYTES), ">");
-    if (!begins(declaration, "<?xml") || evd_text_is_utf8(content)) return EVD_TEXT("");
-    const struct evd_text name = until(tail(declaration, find(declaration, "encoding=") + strlen("encoding='")), "\"'");
-    /* Windows writes its quotation marks and dashes under the name of Latin-1. */
-    bool has_windows_marks = find_any(content, "\x91\x92\x93\x94\x96\x97") < content.size_bytes;
-    return begins(name, "UTF") || (equals(name, "ISO-8859-1") && has_windows_marks) ? EVD_TEXT("") : name;
 }
 
 /* An analysis may have taken its direction from another one of its outcome. */
@@ -63,11 +53,11 @@ bool evd_revman_read(const struct evd_review_file *file, struct evd_arena *arena
             evd_table_refuse(EVD_ERROR_TOO_MANY_BYTES, (struct evd_table_place){0}, EVD_IMPORTED_FILE_BYTES, arena);
         return false;
     }
-    struct evd_source *source =
-        evd_source_open(file->content, declared_encoding(file->content), (struct evd_page_eviction){0}, arena);
+    struct evd_source *source = evd_source_open(file->content, file->encoding, (struct evd_page_eviction){0}, arena);
     struct evd_revman_builder builder;
     evd_revman_builder_init(&builder, source, source->is_zip ? EVD_IMPORTED_REVMAN_PACKAGE : EVD_IMPORTED_REVMAN_5);
     builder.takes_ratios_of_means = file->takes_ratios_of_means;
+    builder.encoding = file->encoding;
     if (source->is_zip)
         evd_revman_read_package(&builder);
     else if (evd_revman_is_table(file->content))

@@ -356,7 +356,8 @@ bool evd_result_sheets_read(const struct evd_review_file *file, struct evd_arena
         return false;
     }
     reader.is_choice_used = EVD_NEW_ARRAY(arena, bool, file->choice_count);
-    reader.source = evd_source_open(file->content, evd_sheet_choice(&reader, EVD_TEXT("encoding")),
+    const struct evd_text answered = evd_sheet_choice(&reader, EVD_TEXT("encoding"));
+    reader.source = evd_source_open(file->content, file->encoding.size_bytes > 0 ? file->encoding : answered,
                                     (struct evd_page_eviction){0}, arena);
     if (!reader.source->failed) read_file(&reader);
     reader.review.is_choice_used = reader.is_choice_used;

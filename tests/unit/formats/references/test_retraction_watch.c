@@ -14,8 +14,8 @@ static struct evd_table_refusal refusal;
 static const struct evd_retraction_file *read_file(const char *text) {
     struct evd_retraction_reader *reader;
     enum evd_table_next next = EVD_TABLE_ROW;
-    if (!evd_retraction_reader_open(evd_text_from(text), (struct evd_page_eviction){0}, EVD_TEXT("2026-03-01"), &arena,
-                                    &reader, &refusal))
+    if (!evd_retraction_reader_open(evd_text_from(text), EVD_TEXT(""), (struct evd_page_eviction){0},
+                                    EVD_TEXT("2026-03-01"), &arena, &reader, &refusal))
         return NULL;
     while (next == EVD_TABLE_ROW)
         next = evd_retraction_reader_advance(reader, 2, &arena, &refusal);
@@ -50,7 +50,7 @@ START_TEST(the_notices_of_a_paper_decide_its_marks) {
         {"1,T,1/2/2020,,10.5555/a,0,Retraction,No\n2,T,1/3/2020,,10.5555/a,0,Reinstatement,No\n", "|"},
         {"1,T,1/2/2021,,10.5555/a,0,Retraction,No\n2,T,12/3/2020,,10.5555/a,0,Reinstatement,No\n",
          "Retraction Watch: retracted on 2021-01-02|"},
-        {"1,Caf\xE9 \xC3\xA9 \xFF,1/2/2020,,10.5555/a,0,Retraction,No\n", "Retraction Watch: retracted on 2020-01-02|"},
+        {"1,Café,1/2/2020,,10.5555/a,0,Retraction,No\n", "Retraction Watch: retracted on 2020-01-02|"},
         {"1,T,1/2/2020,10.5555/a,10.5555/b,0,Retraction,No\n", "unlisted"},
     };
     evd_arena_init(&arena, 256 * EVD_MIB);

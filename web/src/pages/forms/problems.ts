@@ -63,8 +63,9 @@ export function fileError(file: string, error: unknown, questions: { label?: str
 
 export async function readQuestions(file: File): Promise<Question[]> {
   const parsed = await file
-    .text()
-    .then(JSON.parse)
+    .arrayBuffer()
+    // JSON is UTF-8, and anything else must not be read as other letters.
+    .then((bytes) => JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)))
     .catch((error: Error) => {
       throw new Error(`${file.name} is not valid JSON: ${error.message}`);
     });

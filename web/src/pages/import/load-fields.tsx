@@ -3,6 +3,8 @@ import type { LoadOptions, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { Choice, Field, textOf } from '../../ui/controls';
+import type { Encodings } from '../../components/import/use-encodings';
+import { useLoad } from '../../ui/hooks';
 import { Note } from '../../ui/layout';
 import { useRead } from '../../api/query';
 import { FIELD_NAMES, pairsOf, rayyanNames, readingOptions } from '../../rules/file-options';
@@ -69,28 +71,35 @@ function TargetOptions({ stage: { formId, profileId } }: { stage: Stage }) {
   );
 }
 
+/** Only a help for the form. It fails for an encoding that the browser lacks, and the names are then typed. */
+const namesIn = async (file: File, encoding?: string) =>
+  rayyanNames(new TextDecoder(encoding).decode(await file.slice(0, MAX_FILE_BYTES).arrayBuffer()));
+
 type Props = {
   stage: Stage;
   columns: ReturnType<typeof useReading>;
   table: ResultsTable;
+  encodings: Encodings;
   onFileChosen: () => void;
 };
 
-export function LoadFields({ stage, columns, table, onFileChosen }: Props) {
+export function LoadFields({ stage, columns, table, encodings, onFileChosen }: Props) {
   const { api, link } = useProject();
   const [tool, setTool] = useState<keyof typeof TOOLS>(stage.profileId ? 'Rayyan' : 'A spreadsheet');
-  const [names, setNames] = useState<string[]>([]);
+  const [chosen, setChosen] = useState<File>();
+  const encoding = encodings.of(chosen);
+  const names = useLoad(async () => (chosen ? namesIn(chosen, encoding) : []), [chosen, encoding]).value ?? [];
   const [addsSimilar, setAddsSimilar] = useState(false);
   const size = useRead(['team size', stage.id], () => readTeamSize(api, stage));
   const isList = tool === 'Covidence' && Boolean(stage.profileId);
   const hasNames = tool === 'Rayyan' || tool === 'A spreadsheet';
 
-  async function choose(file?: File) {
+  function choose(file?: File) {
     columns.forget();
     table.choose(file);
     onFileChosen();
     setAddsSimilar(false);
-    setNames(file ? rayyanNames(await file.slice(0, MAX_FILE_BYTES).text()) : []);
+    setChosen(file);
   }
 
   const readAgain = ({ target }: Event) =>

@@ -3,6 +3,7 @@ import type { LoadOptions, OperationView, Schemas } from '@evidenced/client';
 import { useRef, useState } from 'preact/hooks';
 import { ImportReport, Upload, type UploadProps } from './upload';
 import { useProject } from '../../api/context';
+import { useEncodings } from '../../components/import/use-encodings';
 import { Button } from '../../ui/controls';
 import { count } from '../../rules/format';
 import { Note, Page, Totals } from '../../ui/layout';
@@ -93,7 +94,8 @@ const hasUncheckedSkip = ({ result }: OperationView, picks: Picks) =>
 export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
   const { api, link } = useProject();
   const columns = useReading();
-  const table = useResultsTable(stage);
+  const encodings = useEncodings();
+  const table = useResultsTable(stage, encodings);
   const [changes, setChanges] = useState(0);
   const { operations } = api.client;
   const [picks, setPicks] = useState<Picks>({});
@@ -158,13 +160,20 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
           <Upload
             kind="bulkUpdate"
             send={send}
+            encodings={encodings}
             applyLabel={(preview) => (hasUncheckedSkip(preview, picks) ? null : applyLabel(preview))}
             Report={LoadReport}
             undoQuestion="Undo the work that this file loaded? Studies that it added stay in PRISMA until you undo their import under Search results."
             onChanged={() => setChanges((n) => n + 1)}
             beforeHistory={<Cutover key={changes} stage={stage.id} />}
           >
-            <LoadFields stage={stage} columns={columns} table={table} onFileChosen={forgetPicks} />
+            <LoadFields
+              stage={stage}
+              columns={columns}
+              table={table}
+              encodings={encodings}
+              onFileChosen={forgetPicks}
+            />
             <input ref={picksField} type="hidden" name="picks" value={JSON.stringify(picks)} />
             {pickCount > 0 && (
               <div class="row">

@@ -7,15 +7,6 @@ import { FIELD_NAMES } from '../../rules/file-options';
 import { Mapping } from './mapping';
 import type { Question } from './sheet-questions';
 
-const ENCODINGS = {
-  'UTF-8': 'Unicode',
-  'WINDOWS-1252': 'Western European',
-  'WINDOWS-1250': 'Central European',
-  'WINDOWS-1251': 'Cyrillic',
-  GB18030: 'Chinese',
-  SHIFT_JIS: 'Japanese',
-};
-
 const SOLVED_HERE: Schemas['ErrorCode'][] = [
   'noKnownColumn',
   'noTitleColumn',
@@ -23,7 +14,6 @@ const SOLVED_HERE: Schemas['ErrorCode'][] = [
   'unusableColumn',
   'ambiguousSheet',
   'ambiguousDelimiter',
-  'invalidUtf8',
 ];
 
 /** `fields` has the field that each column was last read as; `files` counts the files that were chosen. */
@@ -98,14 +88,6 @@ export function ReadingOptions({ reading, children }: { reading: Reading; childr
           </Field>
           <Field label="Row with the headings">
             <input name="headerRow" type="number" min={1} max={1000} placeholder="Automatic" />
-          </Field>
-          <Field label="Characters">
-            <select name="encoding">
-              <option value="">Automatic</option>
-              {Object.entries(ENCODINGS).map(([encoding, name]) => (
-                <option value={encoding}>{name}</option>
-              ))}
-            </select>
           </Field>
           <Field label="Separator">
             <select name="delimiter">

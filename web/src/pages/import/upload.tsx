@@ -9,6 +9,8 @@ import { FIELD_NAMES, readingOptions } from '../../rules/file-options';
 import { HistoryRow, statusOf } from './history-row';
 import { ImportSource } from './import-source';
 import { ReadingOptions, useReading } from './reading-options';
+import { EncodingQuestion } from '../../components/import/encoding-question';
+import { asksForEncoding, useEncodings, type Encodings } from '../../components/import/use-encodings';
 import { SourceName, sourceOf } from '../../components/import/source-fields';
 import { useDuplicateSearch } from '../../components/duplicates/duplicate-search';
 import { Button, Field, Form } from '../../ui/controls';
@@ -39,6 +41,8 @@ export type UploadProps = {
   onUnreadable?: (file: File) => void;
   /** Several files are sent one after another, and one that fails does not stop the others. */
   fileCount?: number;
+  /** For a page that also reads the file by itself. */
+  encodings?: Encodings;
   undoQuestion?: string;
   beforeHistory?: ComponentChildren;
   children: ComponentChildren;
@@ -61,12 +65,15 @@ export function Upload({
   onApplied,
   onUnreadable,
   fileCount = 1,
+  encodings: sharedEncodings,
   undoQuestion,
   beforeHistory,
   children,
 }: UploadProps) {
   const { api } = useProject(),
     action = useAction();
+  const ownEncodings = useEncodings();
+  const encodings = sharedEncodings ?? ownEncodings;
   const [checked, setChecked] = useState<FormData>(),
     [entries, setEntries] = useState<Entry[]>([]);
   const setOperation = (operation: OperationView) => setEntries([{ operation }]);
@@ -95,12 +102,15 @@ export function Upload({
     };
     show({});
     try {
-      const upload = (patience = {}) => send(file!, data, { ...options, ...patience }, previewed);
-      return ok(await (previewed ? tracked(`Import ${file!.name}`, upload) : upload())).operation;
+      return await encodings.send(file!, async (encoding) => {
+        const upload = (patience = {}) => send(file!, data, { ...options, encoding, ...patience }, previewed);
+        return ok(await (previewed ? tracked(`Import ${file!.name}`, upload) : upload())).operation;
+      });
     } catch (error) {
-      show(fileCount > 1 ? { error } : {});
+      const isFailure = !asksForEncoding(error);
+      show(isFailure && fileCount > 1 ? { error } : {});
       if (!previewed) onUnreadable?.(file!);
-      if (fileCount === 1) throw error;
+      if (isFailure && fileCount === 1) throw error;
       return undefined;
     }
   }
@@ -110,6 +120,15 @@ export function Upload({
     setEntries(chosen);
     setChecked(data);
     for (const [index, entry] of chosen.entries()) await sendEntry(entry, index, data);
+  }
+
+  /** Only if they were checked, and the form has not changed since. */
+  function checkAgain() {
+    if (entries[0]?.file) void action.run(() => check(checked!));
+  }
+
+  function forgetEncodings({ target }: Event) {
+    if ((target as HTMLInputElement).type === 'file') encodings.forget();
   }
 
   async function apply() {
@@ -141,9 +160,11 @@ export function Upload({
 
   return (
     <>
-      {kind === 'import' && !action.busy && !action.error && ready.length === 0 && <MissingFiles />}
+      {kind === 'import' && !action.busy && !action.error && ready.length + encodings.asked.length === 0 && (
+        <MissingFiles />
+      )}
       <Card>
-        <fieldset disabled={action.busy}>
+        <fieldset disabled={action.busy} onChange={forgetEncodings}>
           <Form
             submit={fileCount > 1 ? 'Check the files' : 'Check the file'}
             onInput={() => setEntries([])}
@@ -160,6 +181,12 @@ export function Upload({
         )}
         <ErrorNote error={action.error} />
       </Card>
+      <EncodingQuestion
+        encodings={encodings}
+        disabled={action.busy}
+        onChosen={checkAgain}
+        onReopened={() => setEntries(entries.map(({ file }) => ({ file })))}
+      />
       {entries.map(
         (entry, index) =>
           Boolean(entry.operation ?? entry.error) && (

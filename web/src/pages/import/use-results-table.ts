@@ -3,22 +3,24 @@ import type { LoadOptions, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { ok } from '../../api/project-api';
+import type { Encodings } from '../../components/import/use-encodings';
 import { usePreview } from '../../components/recipes/use-preview';
 
 export type ResultsTable = ReturnType<typeof useResultsTable>;
 
-export function useResultsTable(stage: Schemas['StageView']) {
+export function useResultsTable(stage: Schemas['StageView'], encodings: Encodings) {
   const { api } = useProject();
   const [file, setFile] = useState<File>();
   const [reading, setReading] = useState<LoadOptions>({});
   const [isOpened, setOpened] = useState(false);
   const preview = usePreview(
     file,
-    async (chosen, request, signal) => {
-      const options = { ...reading, ...request, signal, patienceMs: 15_000 };
-      return ok(await api.client.operations.previewExternalData(api.project, stage.id, chosen, options)).value;
-    },
-    JSON.stringify(reading),
+    (chosen, request, signal) =>
+      encodings.send(chosen, async (encoding) => {
+        const options = { ...reading, ...request, encoding, signal, patienceMs: 15_000 };
+        return ok(await api.client.operations.previewExternalData(api.project, stage.id, chosen, options)).value;
+      }),
+    JSON.stringify([reading, encodings.of(file)]),
   );
   const { report, request } = preview;
   const hasCells = Boolean(report?.tables.length);
@@ -35,8 +37,8 @@ export function useResultsTable(stage: Schemas['StageView']) {
       setReading({});
       setOpened(false);
     },
-    setOptions: ({ delimiter, encoding, sheet, headerRow, columns, targets, members }: LoadOptions) =>
-      setReading({ delimiter, encoding, sheet, headerRow, columns, targets, members }),
+    setOptions: ({ delimiter, sheet, headerRow, columns, targets, members }: LoadOptions) =>
+      setReading({ delimiter, sheet, headerRow, columns, targets, members }),
     /** The options of a load, with what was said about its table. */
     added: (options: LoadOptions): LoadOptions =>
       isShown

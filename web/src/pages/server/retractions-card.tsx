@@ -3,9 +3,12 @@ import { useState } from 'preact/hooks';
 import { trackedCall } from '../../api/commands';
 import { ok } from '../../api/project-api';
 import { useRead } from '../../api/query';
+import { EncodingQuestion } from '../../components/import/encoding-question';
+import { asksForEncoding, useEncodings } from '../../components/import/use-encodings';
 import { count, dateTime } from '../../rules/format';
 import { Choice, Field, Form } from '../../ui/controls';
-import { Card, Loaded, Note } from '../../ui/layout';
+import { useAction } from '../../ui/hooks';
+import { Card, ErrorNote, Loaded, Note } from '../../ui/layout';
 
 function summaryOf({ added, changed, unidentified, unreadable }: Schemas['RetractionLoadReceipt']): string {
   return [
@@ -24,10 +27,18 @@ export function RetractionsCard({ client }: { client: Client }) {
   const [file, setFile] = useState<File>();
   const [force, setForce] = useState(false);
   const [summary, setSummary] = useState('');
+  const encodings = useEncodings();
+  const action = useAction();
+  function choose(chosen?: File) {
+    setFile(chosen);
+    encodings.forget();
+  }
   async function load() {
     setSummary('');
-    const receipt = await trackedCall<Schemas['RetractionLoadReceipt']>('Load the list of retractions', () =>
-      client.server.loadRetractions(file!, { force }),
+    const receipt = await encodings.send(file!, (encoding) =>
+      trackedCall<Schemas['RetractionLoadReceipt']>('Load the list of retractions', () =>
+        client.server.loadRetractions(file!, { force, encoding }),
+      ),
     );
     setSummary(summaryOf(receipt));
     list.reload();
@@ -47,7 +58,7 @@ export function RetractionsCard({ client }: { client: Client }) {
         }
       </Loaded>
       {list.value?.warning && <Note tone="warn">{list.value.warning} Download it again.</Note>}
-      <Form submit="Load the list" onSubmit={load}>
+      <Form submit="Load the list" onSubmit={() => action.run(load)}>
         <Field
           label="Retraction Watch database"
           hint="Download retraction_watch.csv from Crossref. This server never fetches it. Loading can take a minute."
@@ -56,7 +67,7 @@ export function RetractionsCard({ client }: { client: Client }) {
             type="file"
             required
             accept=".csv,text/csv"
-            onChange={(event) => setFile(event.currentTarget.files?.[0])}
+            onChange={(event) => choose(event.currentTarget.files?.[0])}
           />
         </Field>
         {list.value?.loadedAt && (
@@ -65,6 +76,8 @@ export function RetractionsCard({ client }: { client: Client }) {
           </Choice>
         )}
       </Form>
+      {!asksForEncoding(action.error) && <ErrorNote error={action.error} />}
+      <EncodingQuestion encodings={encodings} disabled={action.busy} onChosen={() => action.run(load)} />
       {summary && <Note tone="good">{summary}</Note>}
     </Card>
   );

@@ -6,6 +6,7 @@ export const INTENT = 'project import';
 export type ImportRequest = {
   name?: string;
   fileName?: string;
+  encoding?: string;
   answers: { id: string; value: string }[];
   recipes?: Recipe[];
   answersInBody?: boolean;
@@ -20,6 +21,7 @@ export function interruptedImport(client: Client): ImportRequest | null {
   return {
     name: query.get('name') ?? undefined,
     fileName: query.get('fileName') ?? undefined,
+    encoding: query.get('encoding') ?? undefined,
     answers: JSON.parse(query.get('answers') ?? '[]') as ImportRequest['answers'],
     minLevel: Number(query.get('minLevel')) || undefined,
     ...(line && { ...(JSON.parse(line) as Partial<ImportRequest>), answersInBody: true }),

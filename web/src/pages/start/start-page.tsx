@@ -5,6 +5,8 @@ import { RELEASE_LEVEL } from '../../api/upgrade';
 import { projectLink } from '../../api/context';
 import { ok } from '../../api/project-api';
 import { saveName, type User } from '../../components/account/user';
+import { EncodingQuestion } from '../../components/import/encoding-question';
+import { asksForEncoding, useEncodings } from '../../components/import/use-encodings';
 import { PreviewError } from '../../components/recipes/preview-error';
 import { RecipeScreen } from '../../components/recipes/recipe-screen';
 import { answerList } from '../../components/recipes/report';
@@ -32,10 +34,23 @@ export function StartPage(user: User) {
   const choice = useAction();
   const creation = useAction();
   const [chosen, setChosen] = useState<File>();
-  const preview = usePreview(chosen, async (file, { recipes, answers }, signal) => {
-    const options = { recipes, answers: answerList(answers), answersInBody: true, signal, patienceMs: 15_000 };
-    return ok(await client.projectImports.preview(file, options)).value;
-  });
+  const encodings = useEncodings();
+  const preview = usePreview(
+    chosen,
+    (file, { recipes, answers }, signal) =>
+      encodings.send(file, async (encoding) => {
+        const options = {
+          encoding,
+          recipes,
+          answers: answerList(answers),
+          answersInBody: true,
+          signal,
+          patienceMs: 15_000,
+        };
+        return ok(await client.projectImports.preview(file, options)).value;
+      }),
+    encodings.of(chosen),
+  );
   const interrupted = !creation.busy && interruptedImport(client);
 
   async function create(file: File, request: ImportRequest) {
@@ -46,6 +61,7 @@ export function StartPage(user: User) {
 
   async function choose(given: File) {
     setChosen(undefined);
+    encodings.forget();
     const file = await snapshotOf(given);
     const isResumed = resumes(client, file);
     if (!isResumed) setChosen(file);
@@ -57,7 +73,14 @@ export function StartPage(user: User) {
     const { recipes, answers } = preview.request;
     await saveName(user, form);
     const name = textOf(form, 'name');
-    const request = { name, recipes, answers: answerList(answers), answersInBody: true, minLevel: RELEASE_LEVEL };
+    const request = {
+      name,
+      encoding: encodings.of(file),
+      recipes,
+      answers: answerList(answers),
+      answersInBody: true,
+      minLevel: RELEASE_LEVEL,
+    };
     await create(file, resumes(client, file) ? interruptedImport(client)! : request);
   }
 
@@ -130,8 +153,9 @@ export function StartPage(user: User) {
       <Card>
         {chooser}
         <ErrorNote error={choice.error} />
-        <PreviewError preview={preview} />
+        {!asksForEncoding(preview.error) && <PreviewError preview={preview} />}
       </Card>
+      <EncodingQuestion encodings={encodings} disabled={creation.busy} />
       {chosen && !report && !preview.error && (
         <p class="loading" role="status">
           Reading the file…

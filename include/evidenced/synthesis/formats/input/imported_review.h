@@ -15,7 +15,7 @@ struct json_t;
 
 struct evd_review_file {
     struct evd_text content;
-    struct evd_text name; /* may be empty */
+    struct evd_text name, encoding; /* may be empty */
     const struct evd_imported_choice *choices;
     size_t choice_count;
     const struct json_t *recipes; /* as they were sent, unchecked. NULL: the headings propose them */
