@@ -1,7 +1,9 @@
 /* The protocol: its statements, the searches, and the reasons for amendments. */
 #include "definition.h"
 #include "evidenced/base/array.h"
+#include "evidenced/formats/table.h"
 #include "file.h"
+#include "problem.h"
 
 #include "evidenced/base/limits.h"
 
@@ -118,22 +120,37 @@ static enum evd_ctl_exit send_search(struct evd_ctl *ctl, const char *id, json_t
     return evd_ctl_post(ctl, EVD_CTL_PATH_DESCRIBE_SEARCH, NULL, body);
 }
 
+static enum evd_ctl_exit read_strategy(struct evd_ctl *ctl, const char *file, struct evd_text *ret_strategy) {
+    const char *encoding = evd_ctl_value(ctl, EVD_CTL_OPTION_ENCODING);
+    struct evd_text bytes, text;
+    struct evd_table_refusal refusal;
+    enum evd_ctl_exit status = evd_ctl_file_read(ctl, file, EVD_LIMIT_STRATEGY_BYTES, &bytes);
+    if (status != EVD_CTL_DONE) return status;
+    if (!evd_text_decode(bytes, evd_text_from(encoding == NULL ? "" : encoding), &ctl->arena, &text, &refusal)) {
+        status = EVD_CTL_FAIL(ctl, "%s: " EVD_TEXT_FMT, file, EVD_TEXT_ARG(refusal.message));
+        for (size_t i = 0; i < refusal.encoding_count; i++)
+            evd_ctl_tell_encoding(ctl, &refusal.encodings[i]);
+        return status;
+    }
+    if (strlen(text.bytes) != text.size_bytes) return EVD_CTL_FAIL(ctl, "%s is not text.", file);
+    *ret_strategy = text;
+    return EVD_CTL_DONE;
+}
+
 static enum evd_ctl_exit describe_search(struct evd_ctl *ctl, const char *id) {
     const char *file = evd_ctl_value(ctl, EVD_CTL_OPTION_STRATEGY);
     struct evd_text strategy = {0};
     json_t *search = NULL;
     enum evd_ctl_exit status = EVD_CTL_DONE;
-    if (file != NULL) status = evd_ctl_file_read(ctl, file, EVD_LIMIT_STRATEGY_BYTES, &strategy);
+    if (file != NULL) status = read_strategy(ctl, file, &strategy);
     if (status != EVD_CTL_DONE) return status;
-    if (file != NULL && (!evd_text_is_utf8(strategy) || strlen(strategy.bytes) != strategy.size_bytes))
-        return EVD_CTL_FAIL(ctl, "%s is not text in UTF-8.", file);
     if (id != NULL) status = get_item(ctl, "searches", &search);
     return status == EVD_CTL_DONE ? send_search(ctl, id, search, strategy.bytes) : status;
 }
 
 #define SEARCH_OPTIONS                                                                                                 \
     (EVD_CTL_CHANGING | EVD_CTL_TAKES(PLATFORM) | EVD_CTL_TAKES(SEARCHED_ON) | EVD_CTL_TAKES(STRATEGY) |               \
-     EVD_CTL_TAKES(SOURCE_TYPE))
+     EVD_CTL_TAKES(SOURCE_TYPE) | EVD_CTL_TAKES(ENCODING))
 
 static enum evd_ctl_exit describe(struct evd_ctl *ctl) {
     return describe_search(ctl, evd_ctl_operand_id(ctl));

@@ -48,6 +48,15 @@ test('a sheet of results takes the encoding', async () => {
   assert.match(ctl([...words, '--answer', 'direction=lower', ...CENTRAL]), /Dvořák/);
 });
 
+test('a search strategy takes the encoding', async () => {
+  const review = await Review.create(daemon);
+  const strategy = ['--strategy', fileWith('c.txt', `${NAME}.au.`)];
+  const words = ['protocol', 'add-search', 'Embase', ...strategy, '--project', review.project, ...asAdmin(review)];
+  assertAsks(words, 1);
+  ctl([...words, ...CENTRAL]);
+  assert.equal((await body(review.admin.get(`${review.path}/protocol`))).searches[0].details.strategy, 'Dvořák.au.');
+});
+
 test('the list of retractions takes the encoding', () => {
   const [header, row] = retractionFile([{ doi: '10.1000/a' }]).split(/\r?\n/);
   const words = [

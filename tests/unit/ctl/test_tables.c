@@ -92,6 +92,26 @@ START_TEST(only_a_verb_that_changes_something_takes_a_key) {
 }
 END_TEST
 
+/* JSON is always UTF-8, and a dump or a full text is not read as text. */
+START_TEST(a_verb_that_reads_a_text_file_takes_its_encoding) {
+    static const char binary[] = "|project load|person mentions|files attach|";
+    size_t count = 0;
+    for (size_t i = 0; i < evd_ctl_table_count; i++) {
+        const struct evd_ctl_verb *verb = verb_at(i);
+        char name[100];
+        if (verb == NULL) continue;
+        if (verb->operand != EVD_CTL_OPERAND_FILE && !evd_ctl_verb_takes(verb, EVD_CTL_OPTION_STRATEGY)) continue;
+        (void)snprintf(name, sizeof name, "|%s|", verb->name);
+        const bool takes = evd_ctl_verb_takes(verb, EVD_CTL_OPTION_ENCODING);
+        const bool is_json = verb->details != NULL && (strcasestr(verb->details, "json") != NULL ||
+                                                       strstr(verb->details, "FILE is as for") != NULL);
+        ck_assert_msg(takes || is_json || strstr(binary, name) != NULL, "%s", verb->name);
+        count += takes;
+    }
+    ck_assert_uint_ge(count, 7);
+}
+END_TEST
+
 START_TEST(the_roles_are_those_of_the_records) {
     char roles[200] = "";
     size_t held = 0;
@@ -233,6 +253,6 @@ END_TEST
 
 EVD_TEST_MAIN("ctl: tables", every_verb_is_whole, no_two_verbs_and_no_two_options_of_a_verb_share_a_name,
               every_option_is_whole_and_some_verb_takes_it, only_a_verb_that_changes_something_takes_a_key,
-              the_roles_are_those_of_the_records, every_path_is_one_the_service_serves,
-              the_manual_and_the_completion_know_every_verb_and_every_option,
+              a_verb_that_reads_a_text_file_takes_its_encoding, the_roles_are_those_of_the_records,
+              every_path_is_one_the_service_serves, the_manual_and_the_completion_know_every_verb_and_every_option,
               the_manual_is_sound_for_whoever_formats_it, bash_completes_verbs_options_and_words)
