@@ -56,17 +56,16 @@ testUpgrade(
     for (const caller of [ada, ben, review.admin]) caller.moveTo(current);
     assert.equal((await ada.get(review.session())).json.versionId, saved.json.versionId);
 
-    if (floor > levelOf(release)) {
-      const { status, headers, json } = await ben.post(path, body);
-      assert.deepEqual([status, json.outcome, json.reason, json.retryable], [409, 'Refused', 'writerFloor', true]);
-      assert.equal(headers.get('retry-after'), '5');
-      await Promise.all([current.logged('instance-serving'), stop(released)]);
-      await Promise.all([released.restart(), released.logged('instance-too-old')]);
-      assert.equal((await fetch(`${released.admin}/readyz`)).status, 503);
-    }
+    const { status, headers, json } = await ben.post(path, body);
+    assert.deepEqual([status, json.outcome, json.reason, json.retryable], [409, 'Refused', 'writerFloor', true]);
+    assert.equal(headers.get('retry-after'), '5');
+    await Promise.all([current.logged('instance-serving'), stop(released)]);
+    await Promise.all([released.restart(), released.logged('instance-too-old')]);
+    assert.equal((await fetch(`${released.admin}/readyz`)).status, 503);
     assert.equal((await ben.post(path, body)).status, 200);
     assert.equal((await verified(review))['versions'], 2);
 
+    if (levelOf(release) >= 6) return; // it reads the heads of this build
     // The release, no longer ready, still serves the requests that reach it. It must not show a head that has moved on.
     const changed = await ada.post(path, change(review, 2, saved.json));
     assert.equal(changed.status, 200, changed.text);
