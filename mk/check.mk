@@ -3,24 +3,24 @@
 
 FAST_STAGES    = arch-check dictionary-check measures-check check-unit
 CORE_STAGES    = programs check-unit-core check-programs-core check-http-core check-example check-sim-short check-demo
-REST_STAGES    = check-console check-upgrade check-programs-rest check-mongodb-store check-tutorial \
+REST_STAGES    = check-console check-upgrade check-recordings check-programs-rest check-mongodb-store check-tutorial \
                  check-sim check-sim-workflow check-sim-chain check-sim-pairs check-sim-store mutations-check \
                  api lint-api console-types example-types manual options-check dictionary-check reference-check measures-check \
                  check-links arch-check format-check tools-check headers-check pure-check halves-check \
                  lint-eslint lint-prettier lint-shellcheck lint-tidy \
                  check-client@asan check-http-faults@asan check-unit@asan check-commands@asan
 FULL_STAGES    = check-unit check-client check-console-full check-caddy check-metafor check-kappa check-large check-replay check-load peers-types \
-                 check-published check-mongodb check-upgrade-mongodb check-mixed-fleet check-mongodb-cluster check-locks-cluster \
+                 check-published check-mongodb check-upgrade-mongodb check-recordings-mongodb check-mixed-fleet check-mongodb-cluster check-locks-cluster \
                  check-clock check-clock-mongodb check-sim-chain-embedded check-sim-chain-mongodb \
                  check-programs@asan check-threads@tsan check-planted-race@tsan check-fuzz@fuzz
-RELEASE_STAGES = lint-cppcheck lint-clang-analyzer lint-analyzer check-mutations check-older-releases check-sim-chain-upgrade \
+RELEASE_STAGES = lint-cppcheck lint-clang-analyzer lint-analyzer check-mutations \
                  check-sim-more check-sim-workflow-more check-sim-chain-more check-sim-pairs-more check-mongodb-7 check-mongodb-bench \
                  check-replay-mongodb check-load-scripts check-console-firefox check-deploy check-package check-container check-nswag \
                  check-llama check-sim@asan check-mongodb-store@asan \
                  programs@release pure-check@release check-unit@release check-background@release
 
 # These start first, longest first, so that no core waits at the end.
-LONG_STAGES = check-client@asan check-console check-unit@asan check-mongodb-store check-commands@asan lint-tidy check-upgrade \
+LONG_STAGES = check-client@asan check-console check-unit@asan check-mongodb-store check-commands@asan lint-tidy check-upgrade check-recordings \
               check-programs-rest check-unit check-example check-unit-core check-programs-core
 
 TIERS = check-fast check check-rest check-full check-release

@@ -83,11 +83,11 @@ check-sim-pairs: $(PAIRS)
 check-sim-pairs-more: $(PAIRS)
 	@EVIDENCED_TEST_STORE=simulated PAIRS_SEEDS=60 EVIDENCED_TEST_TIMEOUT=1200 $(RUN) $(PAIRS)
 
-MUTATION_SETS = $(addprefix mutate-,sessions conformance workflow chain pairs locks revisions)
+MUTATION_SETS = $(addprefix mutate-,sessions conformance workflow chain pairs locks revisions backfills)
 LOCK_TESTS    = $(addprefix $(O)/tests/unit/locks/test_,simulation coordinator)
 MAIN_ARCHIVE  = $(TEST_MAIN:.o=.a)
-MUTATE        = COMPILE='$(CC) -D_GNU_SOURCE -DEVD_TEST=1 -w -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h $(LIBRARY_CFLAGS)' \
-                LINK='$(CC) $(ALL_LDFLAGS)' EVIDENCED_TEST_STORE=simulated \
+COMPILE_MUTANT = $(CC) -D_GNU_SOURCE -DEVD_TEST=1 -w -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h $(LIBRARY_CFLAGS)
+MUTATE        = COMPILE='$(COMPILE_MUTANT)' LINK='$(CC) $(ALL_LDFLAGS)' EVIDENCED_TEST_STORE=simulated \
                 LIBS='$(filter-out %/main.o,$(SIM_OBJS) $(CHAIN_OBJS) $(PAIRS_OBJS)) $(SUPPORT_OBJS) $(LIB) $(MAIN_ARCHIVE) $(TEST_LIBS)' \
                 tests/support/mutate tests/sim/mutations/$(@:mutate-%=%) $(O)/$@
 
@@ -121,9 +121,14 @@ mutate-locks: $(LOCK_TESTS:=.o)
 mutate-revisions: $(O)/tests/command/test_stored_revision.o
 	@$(MUTATE) $(<:.o=)
 
-# Tells at once when an edit has outdated a mutation.
+mutate-backfills: $(O)/tests/command/test_search.o
+	@CK_RUN_CASE=the_index_records_of_earlier_releases_are_deleted $(MUTATE) $(<:.o=)
+
+# Tells at once when an edit has outdated a mutation, or a file of migrations has none.
 mutations-check:
 	@for set in tests/sim/mutations/*; do tests/support/mutate $$set || exit; done
+	@for file in $(patsubst src/%,%,$(call files-in,src/migrations src/synthesis/migrations,*.c)); do \
+	    grep -qF " $$file " tests/sim/mutations/* || { echo "src/$$file needs a line in tests/sim/mutations/migrations"; exit 1; }; done
 
 check-sim-store: $(SIM_STORE_TESTS)
 	@EVIDENCED_TEST_STORE=simulated $(RUN) $(SIM_STORE_TESTS)

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { parseRecords } from './csv.js';
+import { recorded } from './recording.js';
 import type { Review } from './review.js';
 
 const run = promisify(execFile);
@@ -18,19 +19,23 @@ export async function archive(review: Review, ...flags: string[]) {
     token = join(folder, 'token');
   try {
     writeFileSync(token, review.admin.token, { mode: 0o600 });
-    await run(`${process.env['EVIDENCED_BIN']}/evidencectl`, [
-      'export',
-      'review',
-      '--token-file',
-      token,
-      '--server',
-      review.daemon.api,
-      '--project',
-      review.project,
-      '-o',
-      zip,
-      ...flags,
-    ]);
+    const fetched = await recorded('evidencectl export review', async () => {
+      await run(`${process.env['EVIDENCED_BIN']}/evidencectl`, [
+        'export',
+        'review',
+        '--token-file',
+        token,
+        '--server',
+        review.daemon.api,
+        '--project',
+        review.project,
+        '-o',
+        zip,
+        ...flags,
+      ]);
+      return readFileSync(zip, 'base64');
+    });
+    writeFileSync(zip, fetched, 'base64');
     await run('unzip', ['-q', zip, '-d', folder]);
     const manifest = JSON.parse(readFileSync(join(folder, 'manifest.json'), 'utf8'));
     const tables = new Map<string, Record<string, string>[]>(),

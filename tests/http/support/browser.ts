@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { asOperator, type Reply } from './caller.js';
 import { checkAnswer, operationOf } from './contract.js';
 import type { Daemon } from './daemon.js';
+import { recordedAnswer } from './recording.js';
 import { body } from './screening.js';
 
 export const ORIGIN = 'https://reviews.test';
@@ -28,15 +29,20 @@ export class Browser {
       'Idempotency-Key': randomUUID(),
       ...headers,
     };
-    const response = await fetch(this.daemon.api + path, {
-      method,
-      body: sent ? JSON.stringify(sent) : null,
-      headers: Object.entries(all).filter((entry): entry is [string, string] => entry[1] !== null),
-    });
-    const answer = { status: response.status, headers: response.headers, text: await response.text() },
-      json = JSON.parse(answer.text);
+    const answer = await recordedAnswer(
+      () => `${method} ${path} by a browser`,
+      async () => {
+        const response = await fetch(this.daemon.api + path, {
+          method,
+          body: sent ? JSON.stringify(sent) : null,
+          headers: Object.entries(all).filter((entry): entry is [string, string] => entry[1] !== null),
+        });
+        return { status: response.status, headers: response.headers, text: await response.text() };
+      },
+    );
+    const json = JSON.parse(answer.text);
     checkAnswer(operationOf(method, path), answer);
-    this.cookie = response.headers.get('set-cookie')?.split(';')[0] ?? this.cookie;
+    this.cookie = answer.headers.get('set-cookie')?.split(';')[0] ?? this.cookie;
     return { ...answer, json, problem: json };
   }
 

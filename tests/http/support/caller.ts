@@ -6,6 +6,7 @@ import createClient, { type Client } from 'openapi-fetch';
 import type { components, paths } from '#api';
 import { checkAnswer, operationOf, sentFits, type Answer, type Problem } from './contract.js';
 import type { Daemon } from './daemon.js';
+import { recordedAnswer } from './recording.js';
 import { send } from './send.js';
 
 export type Schemas = components['schemas'];
@@ -13,7 +14,7 @@ export type Reply = Answer & { json: any; problem: Problem };
 
 type Raw = { key?: string | null; body?: unknown; text?: string | Uint8Array; headers?: Record<string, string>; token?: string | null };
 
-export const newKey = randomUUID;
+export const newKey = () => randomUUID();
 
 export class Caller {
   readonly id = randomUUID();
@@ -93,25 +94,21 @@ export function ok<T>(result: { data?: T; error?: unknown }): T {
 }
 
 /** The operator's request, at the control socket, without a token. */
-export function asOperator(daemon: Daemon, method: string, path: string, body?: unknown): Promise<Reply> {
+export async function asOperator(daemon: Daemon, method: string, path: string, body?: unknown): Promise<Reply> {
   const text = body instanceof Uint8Array ? body : JSON.stringify(body) ?? '';
   const type = body instanceof Uint8Array ? 'application/octet-stream' : 'application/json';
   const headers = { ...(method === 'GET' ? {} : { 'Idempotency-Key': newKey() }), ...(body === undefined ? {} : { 'Content-Type': type, 'Content-Length': Buffer.byteLength(text) }) };
-  return new Promise((resolve, reject) => {
+  const answer = await recordedAnswer(() => `${method} ${path} by the operator`, () => new Promise((resolve, reject) => {
     const asked = request({ socketPath: daemon.control, method, path, headers, agent: false }, response => {
       let answered = '';
       response.setEncoding('utf8').on('data', piece => { answered += piece; }).on('end', () => {
         const named = Object.entries(response.headers).map(([name, value]) => [name, String(value)] as [string, string]);
-        const answer = { status: response.statusCode!, headers: new Headers(named), text: answered };
-        try {
-          if (!daemon.released) checkAnswer(operationOf(method, path), answer);
-          const json: any = answered === '' ? undefined : JSON.parse(answered);
-          resolve({ ...answer, json, problem: json });
-        } catch (error) {
-          reject(error);
-        }
+        resolve({ status: response.statusCode!, headers: new Headers(named), text: answered });
       });
     });
     asked.on('error', reject).end(text);
-  });
+  }));
+  if (!daemon.released) checkAnswer(operationOf(method, path), answer);
+  const json: any = answer.text === '' ? undefined : JSON.parse(answer.text);
+  return { ...answer, json, problem: json };
 }

@@ -104,7 +104,7 @@ export class Daemon {
   /** The directory of the released daemon to run instead of this build. Takes effect at the next start. */
   released: string | null = null;
 
-  private constructor(options: Record<string, string>) {
+  protected constructor(options: Record<string, string>) {
     directories.add(this.#directory);
     this.#options = {
       listen: '127.0.0.1:0', 'admin-listen': '127.0.0.1:0', data: join(this.#directory, 'data'), 'free-mib': '64',
@@ -176,8 +176,8 @@ export class Daemon {
 
   /** End it and forget its data. Leaks are found only at an orderly exit, which a second SIGTERM would cut short. */
   async done(): Promise<void> {
-    if (!isSanitized) this.signal('SIGKILL');
-    else if (!this.#run!.expected.has(0)) {
+    if (!isSanitized || this.#run === undefined) this.signal('SIGKILL');
+    else if (!this.#run.expected.has(0)) {
       this.signal('SIGCONT');
       this.signal('SIGTERM');
     }
@@ -186,9 +186,14 @@ export class Daemon {
     directories.delete(this.#directory);
   }
 
+  /** The daemon's time. */
+  now(): number {
+    return Date.now();
+  }
+
   /** A token good for an hour. A subject that is a UUID is the investigator's id. */
   token(subject: string = randomUUID(), scope = ''): string {
-    const iat = Math.floor(Date.now() / 1000);
+    const iat = Math.floor(this.now() / 1000);
     return this.#key.sign({ iss: issuer, aud: audience, sub: subject, iat, exp: iat + 3600, ...(scope === '' ? {} : { scope }) });
   }
 }

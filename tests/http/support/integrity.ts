@@ -6,6 +6,7 @@ import { dirname, resolve } from 'node:path';
 import { until } from '../locks/cluster.js';
 import type { Schemas } from './caller.js';
 import type { Daemon } from './daemon.js';
+import { recordedClock, recordedSync } from './recording.js';
 import type { Review } from './review.js';
 import { body } from './screening.js';
 
@@ -15,9 +16,14 @@ export const dataOf = (daemon: Daemon) => dirname(daemon.control);
 
 /** Both outputs of a run that must end with this status. */
 export function ctl(words: string[], expected = 0, env: Record<string, string> = {}): string {
-  const { status, stdout, stderr } = spawnSync(evidencectl, words, { encoding: 'utf8', env });
-  assert.equal(status, expected, stdout + stderr);
-  return stdout + stderr;
+  return recordedSync(`evidencectl ${words[0]}`, () => {
+    const { status, stdout, stderr } = spawnSync(evidencectl, words, {
+      encoding: 'utf8',
+      env: { ...recordedClock, ...env },
+    });
+    assert.equal(status, expected, stdout + stderr);
+    return stdout + stderr;
+  });
 }
 
 /** Renames a stopped daemon's store to `before`, and restores the directory of this name beside it. */

@@ -3,6 +3,7 @@ import { execFile, execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
+import { recorded } from './recording.js';
 
 const execute = promisify(execFile);
 const tool = resolve(process.env['EVIDENCED_BIN'] ?? 'build/test', 'tests/support/mongodb');
@@ -18,12 +19,21 @@ export const skipWithout = (program: string) =>
   `${program} is not on the PATH`;
 
 /** Waits for a primary, runs the command and returns the reply. */
-export async function runCommand<Reply>(uri: string, command: object, database = 'admin'): Promise<Reply> {
-  const { stdout } = await execute(tool, ['run', database, JSON.stringify(command)], {
-    env: { ...process.env, MONGODB_URI: uri },
+export function runCommand<Reply>(uri: string, command: object, database = 'admin'): Promise<Reply> {
+  return recorded(`MongoDB ${JSON.stringify(command)}`, async () => {
+    const { stdout } = await execute(tool, ['run', database, JSON.stringify(command)], {
+      env: { ...process.env, MONGODB_URI: uri },
+    });
+    return JSON.parse(stdout) as Reply;
   });
-  return JSON.parse(stdout) as Reply;
 }
+
+/** Writes the database's collections, with their indexes, to a file. */
+export const dumpDatabase = (uri: string, database: string, file: string) =>
+  execFileSync(tool, ['dump', database, file], { env: { ...process.env, MONGODB_URI: uri } });
+
+export const loadDatabase = (uri: string, database: string, file: string) =>
+  execFileSync(tool, ['load', database, file], { env: { ...process.env, MONGODB_URI: uri } });
 
 /** Removes the records of killed daemons now, as their expiry would half a minute later. No daemon may be running. */
 export const expireDaemons = (uri: string) =>

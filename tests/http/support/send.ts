@@ -1,6 +1,7 @@
 // One HTTP exchange. fetch takes several times the CPU, most of it for streams and promises that the test runner tracks.
 import { Agent, request, type IncomingMessage } from 'node:http';
 import type { Answer } from './contract.js';
+import { recordedAnswer } from './recording.js';
 
 const agent = new Agent({ keepAlive: true });
 const decoder = new TextDecoder();
@@ -19,6 +20,21 @@ function headersOf({ rawHeaders }: IncomingMessage): Headers {
 
 /** A connection that fails or breaks off gives a TypeError, as with fetch. Of an event stream, the result has the first event. */
 export function send(
+  url: string,
+  method: string,
+  headers: Record<string, string>,
+  body?: string | Uint8Array,
+): Promise<Answer> {
+  const what = () => `${method} ${url.replace(/^\w+:\/\/[^/]*/, '')} by ${subjectOf(headers)}`;
+  return recordedAnswer(what, () => exchange(url, method, headers, body));
+}
+
+function subjectOf(headers: Record<string, string>): string {
+  const claims = new Headers(headers).get('authorization')?.split('.')[1];
+  return claims === undefined ? 'anybody' : JSON.parse(Buffer.from(claims, 'base64url').toString()).sub;
+}
+
+function exchange(
   url: string,
   method: string,
   headers: Record<string, string>,

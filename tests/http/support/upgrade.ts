@@ -1,6 +1,6 @@
 // Runs a release, so that a test can write data with it and continue with this build.
 import assert from 'node:assert/strict';
-import { randomUUID } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
@@ -8,11 +8,13 @@ import { asOperator, type Schemas } from './caller.js';
 import { Daemon } from './daemon.js';
 import { ctl } from './integrity.js';
 import { runCommand } from './mongodb.js';
+import { RecordingDaemon, RecordingFolder, ReplayingDaemon, type Setting } from './recorded_daemon.js';
+import { RECORD_AGAIN } from './recording.js';
 import { leadsToAsk, type Review } from './review.js';
 
 export const onMongoDB = process.env['EVIDENCED_TEST_STORE'] === 'mongodb';
 
-/** mk/upgrade.mk builds these. */
+/** mk/upgrade.mk lists the same. */
 export const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0'] as const;
 export type Release = (typeof releases)[number];
 export const since = (first: Release) => releases.slice(releases.indexOf(first));
@@ -39,30 +41,72 @@ export function unusedDatabase(): { database: string; store: string } {
 }
 
 /** `daemon` runs `release` on an empty store; on MongoDB that is `database`. */
-type Start = { daemon: Daemon; release: Release; database: string; context: TestContext };
+type Start = {
+  daemon: Daemon;
+  release: Release;
+  database: string;
+  context: TestContext;
+  /** The release is only a recording, so it cannot be started after this build. */
+  isReplay: boolean;
+};
 type Options = {
   from?: readonly Release[];
   /** The release, 0.7.0 or later, starts with a hold, so its store has that release's floor level. */
   held?: boolean;
+  /** Each release in `from` is recorded. By default only the oldest is, unless that one still runs. */
+  fromEach?: boolean;
   skip?: boolean;
   timeout?: number;
 };
 
-/** Defines one test for each release in `from`, by default all. UPGRADE_FROM narrows them for a run. */
+/** The directories that hold a folder for each release: to replay instead of running it, or to record it in. */
+const replayed = process.env['UPGRADE_REPLAY'];
+const recordedIn = process.env['UPGRADE_RECORD'];
+
+function folderOf(name: string, release: Release): RecordingFolder {
+  const words = name
+    .toLowerCase()
+    .match(/[a-z0-9]+/g)!
+    .slice(0, 6);
+  const digest = createHash('sha256').update(name).digest('hex').slice(0, 8);
+  const store = onMongoDB ? 'mongodb' : 'embedded';
+  return new RecordingFolder(join(replayed ?? recordedIn ?? '', release, store, [...words, digest].join('-')));
+}
+
+async function startRelease(options: Record<string, string>, setting: Setting): Promise<Daemon> {
+  if (replayed === undefined && recordedIn === undefined) return Daemon.start(options, {}, setting.released);
+  assert.ok(replayed === undefined || existsSync(setting.folder.script), `The test has no recording. ${RECORD_AGAIN}`);
+  const daemon = new (replayed === undefined ? RecordingDaemon : ReplayingDaemon)(options, setting);
+  await daemon.restart();
+  return daemon;
+}
+
+/**
+ * Defines one test for each release in `from`, by default all. UPGRADE_FROM narrows them for a run. A recording is found
+ * by the test's name.
+ */
 export function testUpgrade(
   name: string,
-  { from = releases, held = false, skip = false, ...options }: Options,
+  { from = releases, held = false, fromEach = false, skip = false, ...options }: Options,
   run: (start: Start) => Promise<void>,
 ): void {
   const chosen: readonly string[] = process.env['UPGRADE_FROM']?.split(' ') ?? releases;
-  for (const release of from.filter((one) => chosen.includes(one))) {
-    const directory = join(process.env['RELEASES_DIR'] ?? 'build/released', release);
-    const missing = !existsSync(join(directory, 'evidenced')) && `release ${release} is not built`;
+  const recorded = fromEach ? from : from.slice(0, 1).filter((release) => incompatible.includes(release));
+  const sampled = (replayed ?? recordedIn) === undefined ? from : recorded;
+  for (const release of sampled.filter((one) => chosen.includes(one))) {
+    const released = join(process.env['RELEASES_DIR'] ?? 'build/released', release);
+    const folder = folderOf(name, release);
+    const isReplay = replayed !== undefined;
+    if (isReplay && skip) continue;
+    const missing = !isReplay && !existsSync(join(released, 'evidenced')) && `release ${release} is not built`;
     test(`${name} (from ${release})`, { ...options, skip: skip || missing }, async (context) => {
       const { database, store } = unusedDatabase();
-      const daemon = await Daemon.start({ store, ...(held && { activation: 'hold' }) }, {}, directory);
+      const flags = { store, ...(held && { activation: 'hold' }) };
+      const daemon = await startRelease(flags, { folder, seed: name, released, database });
       context.after(() => daemon.done());
-      await run({ daemon, release, database, context });
+      await run({ daemon, release, database, context, isReplay }).catch((error) => {
+        if (!(daemon instanceof RecordingDaemon && daemon.isComplete)) throw error;
+      });
       // After the test's own hooks. mongod keeps some 350 files open for each database, and aborts at its limit.
       if (onMongoDB) context.after(() => runCommand(store, { dropDatabase: 1 }, database));
     });
@@ -86,7 +130,7 @@ export function buildIndexes({ store }: Daemon): void {
 /** Stops the daemon and starts this build on its data. Existing callers follow it. */
 export async function upgrade(daemon: Daemon): Promise<void> {
   await stop(daemon);
-  if (onMongoDB) buildIndexes(daemon);
+  if (onMongoDB && recordedIn === undefined) buildIndexes(daemon);
   daemon.released = null;
   await daemon.restart();
   for (const review of leadsToAsk.get(daemon)?.splice(0) ?? []) await review.askToSeeAll();

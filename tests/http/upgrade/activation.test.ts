@@ -66,7 +66,7 @@ testUpgrade(
   },
 );
 
-testUpgrade('without a hold, the store is activated after the delay', {}, async ({ daemon }) => {
+testUpgrade('without a hold, the store is activated after the delay', {}, async ({ daemon, isReplay }) => {
   const released = daemon.released!;
   const review = await Review.ready(daemon, 3);
   await upgrade(daemon);
@@ -74,7 +74,7 @@ testUpgrade('without a hold, the store is activated after the delay', {}, async 
   await replace(daemon, null, { 'activation-delay-seconds': '0' });
   assert.equal((await upgradeOf(daemon)).storeLevel, level);
   assert.equal((await verified(review))['studies'], 3);
-  await assertShutOut(daemon, released);
+  if (!isReplay) await assertShutOut(daemon, released);
 });
 
 testUpgrade(

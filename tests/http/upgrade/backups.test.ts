@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { assertHolds, flipBit, pdf, sha256, upload } from '../support/full_texts.js';
-import { checked, ctl, dataOf, largestTable, restore } from '../support/integrity.js';
+import { checked, confirmAccess, ctl, dataOf, largestTable, restore } from '../support/integrity.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
 import { onMongoDB, since, stop, testUpgrade } from '../support/upgrade.js';
@@ -29,10 +29,10 @@ testUpgrade(
       data = dataOf(daemon);
     await body(upload(review, review.admin, study, bytes));
     ctl(['backup', `${data}/good`, '--control', daemon.control]);
+    await stop(daemon);
     const table = largestTable(`${data}/good`);
     cpSync(`${data}/good`, `${data}/bad`, { recursive: true });
     damageWithInventory(`${data}/bad`, table);
-    await stop(daemon);
     assert.match(ctl(['store', 'check', `${data}/bad`], 6), new RegExp(`checksum mismatch.* ${table}`));
     assert.match(ctl(['restore', `${data}/bad`, '--data', `${data}/refused`], 1), new RegExp(table));
 
@@ -40,6 +40,7 @@ testUpgrade(
     restore(daemon, 'good');
     daemon.released = null;
     await daemon.restart();
+    confirmAccess(daemon);
     assert.equal((await checked(review)).findings, 0);
     await assertHolds(review, study, bytes);
   },

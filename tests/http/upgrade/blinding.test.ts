@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
+import { activate } from '../support/activation.js';
 import type { Caller, Schemas } from '../support/caller.js';
-import { Daemon } from '../support/daemon.js';
 import { dump, load } from '../support/dump.js';
 import { AMENDMENT, hiddenVote } from '../support/hidden_vote.js';
 import { Review } from '../support/review.js';
 import { Screening, body } from '../support/screening.js';
-import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
-import { join } from 'node:path';
+import { compatible, since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade(
   'old work is not called independent where a role could have shown a colleague’s',
@@ -52,16 +51,14 @@ testUpgrade(
 );
 
 testUpgrade(
-  'a release without strict blinding refuses a strict project’s dump',
-  { from: ['0.5.0'] },
-  async ({ daemon, release, context }) => {
+  'the release refuses a dump that was made after the activation',
+  { from: compatible },
+  async ({ daemon, context }) => {
+    const { released } = daemon;
     await upgrade(daemon);
+    await activate(daemon);
     const review = await Review.ready(daemon);
-    const old = await Daemon.start(
-      { store: 'embedded' },
-      {},
-      join(process.env['RELEASES_DIR'] ?? 'build/released', release),
-    );
+    const old = await daemon.beside({ store: 'embedded' }, released);
     context.after(() => old.done());
     assert.match(JSON.stringify(load(old, dump(review), 3)), /newer/);
   },

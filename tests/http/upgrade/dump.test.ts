@@ -41,7 +41,7 @@ testUpgrade(
 
 testUpgrade(
   'accounts are linked in an old project, and while loading an old dump',
-  { from: since('0.4.0') },
+  { from: since('0.4.0'), fromEach: true },
   async ({ daemon }) => {
     const chain = await Chain.ready(daemon, 1),
       { review, ada } = chain;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { assertHolds, flipBit, pdf, upload } from '../support/full_texts.js';
-import { ctl, dataOf, restore } from '../support/integrity.js';
+import { confirmAccess, ctl, dataOf, restore } from '../support/integrity.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
 import { onMongoDB, since, stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
@@ -48,7 +48,7 @@ testUpgrade('files stay readable and counted', { from: since('0.3.0') }, async (
   await verified(review);
 });
 
-testUpgrade('chunks become files through kills, and from a backup', withChunks, async ({ daemon }) => {
+testUpgrade('chunks become files through kills, and from a backup', withChunks, async ({ daemon, isReplay }) => {
   const reviews = [await Review.ready(daemon), await Review.ready(daemon)],
     files = [pdf(400_000), pdf(131_072), pdf(10)],
     data = dataOf(daemon);
@@ -56,6 +56,7 @@ testUpgrade('chunks become files through kills, and from a backup', withChunks, 
     Promise.all(reviews.map((review) => body(upload(review, review.admin, review.studies[0]!, bytes))));
   const assertMoved = async (...expected: Buffer[]) => {
     await daemon.restart();
+    confirmAccess(daemon);
     for (const review of reviews) {
       await assertHolds(review, review.studies[0]!, ...expected);
       await verified(review);
@@ -81,6 +82,7 @@ testUpgrade('chunks become files through kills, and from a backup', withChunks, 
   await assertMoved(...files, onlyInLog);
   assert.match(restore(daemon, 'backup'), /no INVENTORY/);
   await assertMoved(...files);
+  if (isReplay) return;
   daemon.released = released;
   await assert.rejects(daemon.restart(), /newer version/);
 });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { checked, ctl, dataOf, restore } from '../support/integrity.js';
+import { checked, confirmAccess, ctl, dataOf, restore } from '../support/integrity.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
 import { onMongoDB, stop, testUpgrade } from '../support/upgrade.js';
@@ -15,6 +15,7 @@ testUpgrade(
     restore(daemon, 'backup');
     daemon.released = null;
     await daemon.restart();
+    confirmAccess(daemon);
     assert.equal((await checked(review)).discontinuities.length, 1);
     await review.addStudies([{ title: 'New' }]);
     assert.equal((await body(review.admin.get(`${review.path}/audit-log`))).items.length, 1);

@@ -28,7 +28,7 @@ testUpgrade(
     ]);
     assert.match(
       await file('methods.txt'),
-      /Embase \(n = 1\).*screened by one reviewer \(3 records\).*assessed by one reviewer \(3 reports\).*by two reviewers \(2 studies\).*await a decision \(n = 1\)/s,
+      /Embase \(n = 1\).*screened by one reviewer \(3 records\).*assessed by one reviewer \(3 reports\).*await a decision \(n = 1\).*by two reviewers \(2 studies\)/s,
     );
     assert.deepEqual(cells(await file(`excluded-studies.csv?previous=${report.id}`), 'Study'), []);
     assert.match(

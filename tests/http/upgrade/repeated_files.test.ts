@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { expectFlow, importCsv } from '../support/flow.js';
 import { ctl } from '../support/integrity.js';
 import { read } from '../support/merging.js';
+import { recordedSync } from '../support/recording.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
 import { expectSources, search } from '../support/sources.js';
@@ -20,7 +21,7 @@ testUpgrade(
     await search(review, 'Embase', [1, 2, 3]);
     await expectFlow(review, { database_results: 6 });
     const version = await body(review.admin.post(`${review.path}/versions`, { name: 'Submitted' }));
-    const before = new Date().toISOString();
+    const before = recordedSync('the time', () => new Date().toISOString());
 
     await upgrade(daemon);
     await expectFlow(review, { database_results: 6 });

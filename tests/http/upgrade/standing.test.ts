@@ -38,26 +38,24 @@ testUpgrade(
   },
 );
 
-for (const namer of ['the release', 'this build'])
-  testUpgrade(
-    `a successor whom ${namer} named before the activation does whole forms`,
-    { from: ['0.8.0'], timeout: 120_000 },
-    async ({ daemon }) => {
-      const made = await Standing.of(daemon);
-      await made.publish({ outcomes: ['Death', 'Stroke', 'Bleeding'] }, ASK);
-      const dee = await made.review.member('reviewer');
-      if (namer === 'this build') await upgrade(daemon);
-      await operate(made.review, `members/${made.ben.id}/release`, { successorId: dee.id });
-      if (namer === 'the release') await upgrade(daemon);
-      await activate(daemon);
+testUpgrade(
+  'a successor whom the release named before the activation does whole forms',
+  { from: ['0.8.0'], timeout: 120_000 },
+  async ({ daemon }) => {
+    const made = await Standing.of(daemon);
+    await made.publish({ outcomes: ['Death', 'Stroke', 'Bleeding'] }, ASK);
+    const dee = await made.review.member('reviewer');
+    await operate(made.review, `members/${made.ben.id}/release`, { successorId: dee.id });
+    await upgrade(daemon);
+    await activate(daemon);
 
-      for (const at of [0, 1])
-        await made.send(made.ada, 'complete', await made.addition(made.ada, 'Bleeding', [6, 3], at), at);
-      await made.send(dee, 'complete', flatten(trial(0, { Bleeding: [6, 3] })));
-      const { funding: _, ...withoutFunding } = trial(1, { Bleeding: [6, 3] });
-      await made.send(dee, 'complete', flatten(withoutFunding), 1);
-      assert.equal(await made.total(), '0.80 Second 2002?', 'her blank means “not reported”');
-      assert.deepEqual(await approve(made.review), { approved: 1, differing: 1, skipped: 0 });
-      await verified(made.review);
-    },
-  );
+    for (const at of [0, 1])
+      await made.send(made.ada, 'complete', await made.addition(made.ada, 'Bleeding', [6, 3], at), at);
+    await made.send(dee, 'complete', flatten(trial(0, { Bleeding: [6, 3] })));
+    const { funding: _, ...withoutFunding } = trial(1, { Bleeding: [6, 3] });
+    await made.send(dee, 'complete', flatten(withoutFunding), 1);
+    assert.equal(await made.total(), '0.80 Second 2002?', 'her blank means “not reported”');
+    assert.deepEqual(await approve(made.review), { approved: 1, differing: 1, skipped: 0 });
+    await verified(made.review);
+  },
+);

@@ -42,7 +42,7 @@ testUpgrade(
 
 testUpgrade(
   "a release's version keeps its bytes, and its conclusions are compared",
-  { from: since('0.6.0'), timeout: 120_000 },
+  { from: since('0.6.0'), fromEach: true, timeout: 120_000 },
   async ({ daemon, release }) => {
     const published = await Published.of(daemon, [30, 33, 36], { model: 'inverseVariance', better: 'lower' });
     const rated = await Rated.of(published, { importantDifference: '5' });
