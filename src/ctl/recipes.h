@@ -4,14 +4,8 @@
 
 #include "ask.h"
 
-/** The --answer options as a new list of {id, value}. NULL if one is not ID=VALUE. */
-json_t *evd_ctl_answers_new(const struct evd_ctl *ctl);
-
-/**
- * Must the answers go before the file, rather than in this address, which has them? Only with --recipes, or if no
- * daemon would take the address: 0.7.0 refuses the other way.
- */
-bool evd_ctl_needs_import_line(const struct evd_ctl *ctl, struct evd_text address);
+/** Are there recipes or answers? They go before the file. */
+bool evd_ctl_needs_import_line(const struct evd_ctl *ctl);
 
 /** Puts --recipes and --answer before the call's file. An option replaces the file's answer. DONE; or not, said. */
 enum evd_ctl_exit evd_ctl_import_line_add(struct evd_ctl *ctl, struct evd_ctl_call *call);
