@@ -2598,7 +2598,7 @@ paths:
       summary: Preview the import of a sheet of results or a RevMan file
       description: |-
         Changes nothing. The body is a CSV, TSV or XLSX file, a RevMan 5 file or a RevMan data package, and its content shows which.
-        `Malformed` with the cause if it cannot be read. Needs the right to create projects. See `docs/api/importing.md#importing-a-review`.
+        `Malformed` with the cause if it cannot be read, and `ValidationFailed` if it needs `encoding`. Needs the right to create projects. See `docs/api/importing.md#importing-a-review`.
 
         The body has at most 32 MiB.
       parameters:
@@ -2625,6 +2625,11 @@ paths:
             type: integer
             minimum: 1
             maximum: 10
+        - name: encoding
+          in: query
+          description: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+          schema:
+            type: string
       requestBody:
         required: true
         content:
@@ -2705,7 +2710,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/ListProjectsConflict"
+          $ref: "#/components/responses/PreviewProjectImportConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2722,6 +2727,7 @@ paths:
       x-outcomes:
         - RetryableConflict
         - Refused
+        - ValidationFailed
         - Malformed
         - NotFound
         - BodyTooLarge
@@ -2771,6 +2777,11 @@ paths:
             type: integer
             minimum: 1
             maximum: 10
+        - name: encoding
+          in: query
+          description: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+          schema:
+            type: string
         - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         required: true
@@ -2856,7 +2867,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/ImportProjectConflict"
+          $ref: "#/components/responses/CreateProjectConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2876,6 +2887,7 @@ paths:
         - Refused
         - SizeLimitExceeded
         - CommandDigestMismatch
+        - ValidationFailed
         - Malformed
         - NotFound
         - BodyTooLarge
@@ -6240,6 +6252,11 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: encoding
+          in: query
+          description: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+          schema:
+            type: string
       requestBody:
         required: true
         content:
@@ -12982,7 +12999,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/ImportProjectConflict"
+          $ref: "#/components/responses/RemoveTagConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13352,7 +13369,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/ImportProjectConflict"
+          $ref: "#/components/responses/RemoveTagConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -15100,6 +15117,7 @@ paths:
         - Refused
         - FormVersionNotRenderable
         - StageCompleted
+        - ValidationFailed
         - Malformed
         - NotFound
         - BodyTooLarge
@@ -17935,7 +17953,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/ImportProjectConflict"
+          $ref: "#/components/responses/RemoveTagConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -18077,7 +18095,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/ImportProjectConflict"
+          $ref: "#/components/responses/RemoveTagConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -18151,7 +18169,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/ImportProjectConflict"
+          $ref: "#/components/responses/RemoveTagConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -20405,7 +20423,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/GetRankingConflict"
+          $ref: "#/components/responses/PreviewProjectImportConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -21190,7 +21208,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/ImportProjectConflict"
+          $ref: "#/components/responses/RemoveTagConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -46260,6 +46278,25 @@ components:
         - limitReached
         - notPublished
         - stageCompleted
+    EncodingSample:
+      type: object
+      description: Some of a file's lines, as they read in one encoding.
+      required:
+        - name
+        - label
+        - lines
+      properties:
+        name:
+          type: string
+          description: The value for `encoding`.
+        label:
+          type: string
+          description: Its name for people, such as Western European.
+        lines:
+          type: array
+          description: The first that is not valid, and those in which the encodings differ. Long ones are cut.
+          items:
+            type: string
     EnoughReviewers:
       type: object
       description: Enough reviewers. This study has all the reviewers it needs.
@@ -67385,6 +67422,12 @@ components:
         candidates:
           type: string
           description: With `ambiguousDelimiter`, the possible delimiters.
+        encodings:
+          type: array
+          description: "With `invalidUtf8`: the same lines of the file in each usual encoding that it may be in, Western European
+            first. Let a person choose, and send the file again with `encoding`."
+          items:
+            $ref: "#/components/schemas/EncodingSample"
         asks:
           type: object
           description: "With `openQuestion`: the question. Without options, any text answers it."
@@ -69995,29 +70038,6 @@ components:
                 InUse: "#/components/schemas/InUse"
                 Cancelled: "#/components/schemas/Cancelled"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
-    GetRankingConflict:
-      description: |-
-        - `RetryableConflict`: Busy.
-        - `Refused`: Not allowed.
-        - `ValidationFailed`: The content is not valid.
-      headers:
-        X-Request-Id:
-          $ref: "#/components/headers/RequestId"
-        Retry-After:
-          $ref: "#/components/headers/RetryAfter"
-      content:
-        application/problem+json:
-          schema:
-            oneOf:
-              - $ref: "#/components/schemas/RetryableConflict"
-              - $ref: "#/components/schemas/Refused"
-              - $ref: "#/components/schemas/ValidationFailed"
-            discriminator:
-              propertyName: outcome
-              mapping:
-                RetryableConflict: "#/components/schemas/RetryableConflict"
-                Refused: "#/components/schemas/Refused"
-                ValidationFailed: "#/components/schemas/ValidationFailed"
     GetSessionConflict:
       description: |-
         - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
@@ -70098,35 +70118,6 @@ components:
                 Refused: "#/components/schemas/Refused"
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                 AlreadyDecided: "#/components/schemas/AlreadyDecided"
-    ImportProjectConflict:
-      description: |-
-        - `RetryableConflict`: Busy.
-        - `OutcomeUnknown`: The result is not known yet.
-        - `Refused`: Not allowed.
-        - `SizeLimitExceeded`: Too large.
-        - `CommandDigestMismatch`: The Idempotency-Key was used before.
-      headers:
-        X-Request-Id:
-          $ref: "#/components/headers/RequestId"
-        Retry-After:
-          $ref: "#/components/headers/RetryAfter"
-      content:
-        application/problem+json:
-          schema:
-            oneOf:
-              - $ref: "#/components/schemas/RetryableConflict"
-              - $ref: "#/components/schemas/OutcomeUnknown"
-              - $ref: "#/components/schemas/Refused"
-              - $ref: "#/components/schemas/SizeLimitExceeded"
-              - $ref: "#/components/schemas/CommandDigestMismatch"
-            discriminator:
-              propertyName: outcome
-              mapping:
-                RetryableConflict: "#/components/schemas/RetryableConflict"
-                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                Refused: "#/components/schemas/Refused"
-                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
     LeaveClaimConflict:
       description: |-
         - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
@@ -70553,6 +70544,7 @@ components:
         - `Refused`: Not allowed.
         - `FormVersionNotRenderable`: This form version cannot be shown.
         - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
       headers:
         X-Request-Id:
           $ref: "#/components/headers/RequestId"
@@ -70567,6 +70559,7 @@ components:
               - $ref: "#/components/schemas/Refused"
               - $ref: "#/components/schemas/FormVersionNotRenderable"
               - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
             discriminator:
               propertyName: outcome
               mapping:
@@ -70575,6 +70568,7 @@ components:
                 Refused: "#/components/schemas/Refused"
                 FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
                 StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     PreviewFormConflict:
       description: |-
         - `RetryableConflict`: Busy.
@@ -70659,6 +70653,29 @@ components:
               mapping:
                 RetryableConflict: "#/components/schemas/RetryableConflict"
                 Fenced: "#/components/schemas/Fenced"
+                Refused: "#/components/schemas/Refused"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    PreviewProjectImportConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Refused`: Not allowed.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
                 Refused: "#/components/schemas/Refused"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
     PublishFormConflict:
@@ -71037,6 +71054,35 @@ components:
                 StudyBusy: "#/components/schemas/StudyBusy"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
                 LockNotHeld: "#/components/schemas/LockNotHeld"
+    RemoveTagConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
     RenewClaimConflict:
       description: |-
         - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.

@@ -640,7 +640,7 @@ static void pin_protocol(void) {
                 "id");
     free(body);
     (void)id_in(pin(&evd_command_mark_protocol, ids, house.admin, "{\"baseVersion\":0}",
-                    "get membership 1\nget commandLedger 1\nget project 1\nget protocolHead 1\n"
+                    "get project 1\nget membership 1\nget commandLedger 1\nget protocolHead 1\n"
                     "insert commandLedger 1\ninsert protocolEntry 1\nreplace protocolHead 1\n"),
                 "id");
     const char *const of_mark = "get membership 1\nget commandLedger 1\nget protocolEntry 1\nget protocolHead 1\n"

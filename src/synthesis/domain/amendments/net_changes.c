@@ -67,7 +67,7 @@ static void note_unconfirmed(struct run *run, const struct evd_plan_edit *first,
         const struct evd_protocol_change *change = &edit->change;
         const unsigned changed = change->settings & ~change->filled;
         if (change->amendment.stamp > run->history.confirmed) {
-            run->has_change |= changed != 0;
+            run->has_change |= changed != 0 || edit->republishes;
             run->has_undecided_change |= (changed & undecided) != 0 && !edit->has_reason;
         }
         if (!is_drafting && change->amendment.kind.value != EVD_AMENDED_ANALYSIS) undecided |= change->filled;

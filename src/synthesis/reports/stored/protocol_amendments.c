@@ -113,9 +113,11 @@ static size_t period_of(const struct changes *changes, evd_stamp stamp) {
 static void add_edit(struct changes *changes, const struct source *source, struct evd_protocol_change change) {
     if (change.amendment.summary.size_bytes == 0) return;
     const struct evd_protocol_entry *explained = evd_uuid_map_get(&changes->reading->entries, change.amendment.id);
+    const bool is_published = source->history.in == EVD_IN_PROFILE_VERSION || source->history.in == EVD_IN_FORM_VERSION;
     const struct evd_plan_edit edit = {.change = kept(changes, change),
                                        .period = period_of(changes, change.amendment.stamp),
                                        .has_reason = explained != NULL && explained->reason.size_bytes > 0,
+                                       .republishes = is_published && source->seq > 1,
                                        .source = evd_arena_copy(changes->reading->kept, source, sizeof *source)};
     *EVD_ARRAY_APPEND(changes->reading->kept, changes->edits, changes->edit_count) = edit;
 }

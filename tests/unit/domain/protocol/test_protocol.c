@@ -90,7 +90,8 @@ START_TEST(a_mark_has_the_members_of_its_action) {
     ck_assert(!fits(EVD_PROTOCOL_MARKED, 1, 1));
     ck_assert(!fits(EVD_PROTOCOL_UNMARKED, 1, 0));
     ck_assert(!evd_protocol_entry_fits_mark(&(struct evd_protocol_entry){.subject = evd_protocol_mark_subject()}));
-    ck_assert(!evd_protocol_entry_fits_mark(&(struct evd_protocol_entry){.mark = &(struct evd_protocol_mark){0}}));
+    struct evd_protocol_mark withdrawn = {.action = evd_name_of(EVD_PROTOCOL_UNMARKED)};
+    ck_assert(!evd_protocol_entry_fits_mark(&(struct evd_protocol_entry){.mark = &withdrawn}));
 }
 END_TEST
 

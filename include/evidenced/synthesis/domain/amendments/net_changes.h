@@ -22,6 +22,7 @@ struct evd_plan_edit {
     struct evd_protocol_change change; /* in EVD_ALL_PARTS */
     size_t period;                     /* how often the protocol was fixed before it */
     bool has_reason;
+    bool republishes; /* it is a later version of a profile or form, so people may have worked under the earlier one */
     const void *source; /* for `compare` */
 };
 
@@ -46,7 +47,8 @@ struct evd_net_changes {
     struct evd_amendments amendments;
     /*
      * The history has a change that may be an unlisted amendment, and nobody has confirmed that it is none. Without
-     * amendments, that is any change of something stated. With some, it is one that no fixed protocol decides.
+     * amendments, that is any change of something stated, or of a published profile or form. With some, it is a
+     * change that no fixed protocol decides.
      */
     bool needs_confirmation;
 };

@@ -345,8 +345,10 @@ static const char *net_of(const char *story, bool is_marked) {
         if (*story == '.') history.confirmed = at;
         if (strchr("|!.", *story) != NULL) continue;
         sources[at] = (struct criteria_edit){.before = last, .after = *story};
-        edits[at] = (struct evd_plan_edit){
-            .change = compare_letters(last, *story, EVD_ALL_PARTS), .period = period, .source = &sources[at]};
+        edits[at] = (struct evd_plan_edit){.change = compare_letters(last, *story, EVD_ALL_PARTS),
+                                           .period = period,
+                                           .republishes = at > 0,
+                                           .source = &sources[at]};
         edits[at].change.amendment.id = (evd_uuid){{(uint8_t)at}};
         edits[at].change.amendment.stamp = ++history.edit_count;
         last = *story;
@@ -366,6 +368,7 @@ START_TEST(an_amendment_is_a_net_difference_from_a_fixed_protocol) {
         const char *expected;
     } cases[] = {
         {"A", false, ""},
+        {"-A", false, "?"},
         {"ABC", false, "?"},
         {"ABC.", false, ""},
         {"AB.C", false, "?"},
