@@ -8,9 +8,10 @@ import { SERVED } from '../templates.js';
 import { cells, complete, exported, outcomeTables, type Tree } from '../../http/support/results.js';
 import { pooled } from '../analyses.js';
 import { addTool } from '../appraisal.js';
-import { audit, click, question, sees, textbox, visit } from '../browser.js';
+import { audit, click, jumpTo, question, sees, textbox, visit } from '../browser.js';
 import { analysisRows, biasFigure, judgeAll, ROB_LOW, startedReview } from '../new_review.js';
 import { open, setUpStories, story } from '../stories.js';
+import { studyTab } from '../study_page.js';
 import { listing, nameArms, submit, trial } from '../tables.js';
 
 setUpStories();
@@ -80,7 +81,7 @@ story('outcomes are listed once, and a reviewer copies only the missing judgemen
   await audit(page, 'kinds-extraction');
 });
 
-story('a renamed outcome keeps its judgements, in the exports and the analysis', async () => {
+story('a renamed outcome keeps its judgements, and has its new name in the answers and the comparison', async () => {
   const started = await startedReview((page) => outcomeName(page, 1).fill('Death')),
     { review, lead } = started,
     row = { events: 5, participants: 50 };
@@ -100,6 +101,15 @@ story('a renamed outcome keeps its judgements, in the exports and the analysis',
   await click(lead, 'Create the forest plot');
   await pooled(lead, '2 studies');
   assert.match(await analysisRows(lead), /Abbott.*Low/);
+
+  await jumpTo(lead, 'Abbott');
+  await studyTab(lead, 'Answers');
+  await sees(lead, 'Mortality');
+  assert.doesNotMatch(await lead.locator('main').innerText(), /Death/);
+  await click(lead, 'Compare again');
+  await sees(lead, 'Finalise');
+  await sees(lead, 'Mortality');
+  assert.doesNotMatch(await lead.locator('main').innerText(), /Death/);
 });
 
 story('an outcome that a study has twice gets the worse judgement', async () => {

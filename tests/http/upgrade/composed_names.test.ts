@@ -1,5 +1,6 @@
 // A release cut names at their commas. What it stored is still read that way, so its totals stay.
 import assert from 'node:assert/strict';
+import { activate } from '../support/activation.js';
 import { pooled } from '../support/analyses.js';
 import { counts, Meanings, means, questionsOf, type Listed } from '../support/meaning.js';
 import { ask } from '../support/outcome-form.js';
@@ -10,7 +11,7 @@ const death: Listed = { id: 'a', label: 'Death', outcome: { type: 'events' } };
 const pain = (unit: string): Listed => ({ id: 'p', label: 'Pain', outcome: { type: 'meanSd', unit } });
 
 testUpgrade(
-  'a comma in a subgroup of a release nests it, until the study is finalised again',
+  'a comma in a subgroup of a release nests it, until it is finalised after the activation',
   { from: since('0.9.0') },
   async ({ daemon }) => {
     const subgroups = ['Grade 1', 'Grade 1,5'];
@@ -25,7 +26,13 @@ testUpgrade(
 
     await upgrade(daemon);
     assert.equal(await reason(), 'needsChoice');
+    // The release may still take the store over, and must find the same totals.
     await made.correct(0, { events: { 21: 22 } });
+    assert.equal(await reason(), 'needsChoice');
+
+    await activate(daemon);
+    assert.equal(await reason(), 'needsChoice');
+    await made.correct(0, { events: { 22: 23 } });
     assert.equal(await reason(), undefined);
     await verified(made.review);
   },

@@ -241,6 +241,8 @@ static const struct example examples[] = {
     {CHOOSE("'Pain, week 1, men, means','Pain, week 1, means'"), TWO, SEXES, "needsChoice!"},
     {CHOOSE("'Pain, week 1, men, means','Pain, week 1, Men, old, means'"), TWO,
      {PAIR(2, .subgroup = "men"), PAIR(4, .subgroup = "Men/old", .n = 4)}, "needsChoice!"},
+    {CHOOSE("'Pain, week 1, Grade 1, means','Pain, week 1, Grade 1,5, means'"), TWO,
+     {PAIR(2, .subgroup = "Grade 1"), PAIR(4, .subgroup = "Grade 1,5")}, "3 20/20"},
     {CHOOSE("'Pain, week 1, men, means'"), TWO, {PAIR(1)}, "1 10/10!"},
     {CHOOSE("'Pain, week 1, all, means','Pain, week 1, men, means','Pain, week 1, women, means'"), TWO,
      {PAIR(3, .subgroup = "all", .n = 20), PAIR(2, .subgroup = "men"), PAIR(4, .subgroup = "women")}, "3 40/40!"},
