@@ -2,6 +2,7 @@
  * Projects, and who works in them.
  */
 #include "ask.h"
+#include "base.h"
 #include "body.h"
 #include "definition.h"
 #include "evidenced/base/array.h"
@@ -76,6 +77,8 @@ static enum evd_ctl_exit set_roles(struct evd_ctl *ctl) {
     for (size_t i = 1; i < ctl->operand_count; i++)
         json_array_append_new(roles, json_string(ctl->operands[i]));
     json_t *body = json_pack("{s:s, s:o}", "investigatorId", who, "roles", roles);
+    const json_int_t base = evd_ctl_base_or(ctl, 0, "that version");
+    if (base > 0) json_object_set_new(body, "base", json_pack("{s:I}", "version", base));
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_SET_MEMBER, NULL, NULL);
     return evd_ctl_make(ctl, &call, body, who);
 }
@@ -90,10 +93,11 @@ const struct evd_ctl_verb evd_ctl_verb_member_set = {
     .operand = EVD_CTL_OPERAND_MEMBER,
     .least = 2,
     .most = EVD_CTL_OPERANDS - 2,
-    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(ISSUER),
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(ISSUER) | EVD_CTL_TAKES(BASE_VERSION),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Add a member, or replace a member's roles.",
-    .details = MEMBER_DETAILS " Roles: admin, reviewer, reconciler, queryReviewer, observer.",
+    .details = MEMBER_DETAILS " Roles: admin, reviewer, reconciler, queryReviewer, observer. "
+                              "A member who was removed comes back only with --base.",
     .example = "evidencectl member set --issuer https://login.example.org ada reviewer",
     .run = set_roles,
 };

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { until } from '../http/locks/cluster.js';
 import type { Caller } from '../http/support/caller.js';
+import { setRolesOnPurpose } from '../http/support/members.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { audit, click, failRequests, picture, sees, textbox } from './browser.js';
@@ -54,7 +55,7 @@ story('a removed member’s tabs clear the project and say why, and her input is
     await assertCleared(tab);
   }
   await audit(page, 'removed-member');
-  await setRoles(review, ben, ['reviewer']);
+  await setRolesOnPurpose(review, ben.id, ['reviewer']);
   await page.reload();
   await until('her input is back', async () => (await textbox(page, 'How many took part?').inputValue()) === '44');
 });

@@ -9,6 +9,7 @@ import { Chain } from './support/chain.js';
 import { Daemon } from './support/daemon.js';
 import { approve, start, taskPath } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
+import { setRolesOnPurpose } from './support/members.js';
 import { operate } from './support/merging.js';
 import { Review } from './support/review.js';
 import { importFile, revManFile } from './support/revman.js';
@@ -86,7 +87,7 @@ test('the forms of a member who was only removed are a to-do, and a review that 
 
   await operate(review, `members/${cleo.id}/release`, {});
   assert.deepEqual(await todo(review, review.admin), ['comparisons 1']);
-  await body(review.admin.post(`${review.path}/members`, { investigatorId: cleo.id, roles: ['reviewer'] }));
+  await setRolesOnPurpose(review, cleo.id, ['reviewer']);
   assert.deepEqual((await body(cleo.get(`${review.path}/requested-reviews`))).items, []);
   const own = await review.admin.post(`${review.path}/members/${review.admin.id}/release`, {});
   assert.equal(own.json.outcome, 'Refused');

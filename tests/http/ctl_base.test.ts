@@ -1,6 +1,7 @@
 // evidencectl replaces nothing that its user has not seen.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { Daemon } from './support/daemon.js';
 import { evidencectl } from './support/integrity.js';
@@ -83,4 +84,19 @@ test('a new stage follows the screening, unless it is for all studies', () => {
   const requirement = (more = '') =>
     json(`stage show ${run(`stage create New --form ${form}${more}`)}`).requiresInclude;
   assert.deepEqual([requirement(), requirement(' --all')], [profile, undefined]);
+});
+
+test('member set changes roles without a base, but brings back a removed member only with one', () => {
+  const { run, json } = project();
+  const ada = randomUUID();
+  const member = () =>
+    json('member list').items.find((each: { investigatorId: string }) => each.investigatorId === ada);
+  run(`member set ${ada} observer`);
+  run(`member set ${ada} reviewer`);
+  run(`member remove ${ada}`);
+  assert.match(run(`member set ${ada} reviewer`, undefined, REFUSED), /former member.*base version 3.*--base/s);
+  run(`member set ${ada} reviewer --base 2`, undefined, REFUSED);
+  assert.deepEqual(member().roles, []);
+  run(`member set ${ada} reviewer --base 3`);
+  assert.deepEqual(member().roles, ['reviewer']);
 });

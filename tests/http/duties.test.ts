@@ -6,6 +6,7 @@ import { External } from './support/adoption.js';
 import type { Caller, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { approve, choose, reconcile, start, taskPath } from './support/gold.js';
+import { setRolesOnPurpose } from './support/members.js';
 import { merge, operate, split } from './support/merging.js';
 import { QUESTIONS } from './support/outcome-form.js';
 import { read, republish } from './support/publishing.js';
@@ -459,7 +460,7 @@ test('a comparison during additions takes the earlier version of a reviewer who 
   await republish(review, form(['Deaths', 'Stroke', 'Bleeding']), ASK);
   await body(trial.send(ada, [], 'save'));
   await operate(review, `members/${ada.id}/release`);
-  await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: ['reviewer'] }));
+  await setRolesOnPurpose(review, ada.id, ['reviewer']);
   await trial.add(ada, 'Bleeding', 5);
   assert.deepEqual([(await trial.comparison()).candidates, await trial.differences()], [2, ['events']]);
   await verified(review);

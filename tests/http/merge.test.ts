@@ -9,6 +9,7 @@ import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { expectFlow, importCsv } from './support/flow.js';
 import { choose, reconcile, start, taskPath } from './support/gold.js';
+import { setRolesOnPurpose } from './support/members.js';
 import { answers, find, merge, operate, paper, read, split } from './support/merging.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
@@ -154,8 +155,7 @@ test('a session of the duplicate is continued and reconciled on the primary', as
 
 test('the draft of a former reviewer stops no merge, split or removal, and is there when they return', async () => {
   const { review, a, b, ada, submit, refused } = await team();
-  const setRoles = (...roles: string[]) =>
-    body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles }));
+  const setRoles = (...roles: string[]) => setRolesOnPurpose(review, ada.id, roles);
   await submit(ada, b, 2);
   await new Tab(review, ada).put({ participants: 4 });
   assert.match(await refused('StudyBusy', `${b}/merge`, { into: a }), /draft/);

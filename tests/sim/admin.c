@@ -31,7 +31,10 @@ static void set_member(struct sim *sim, unsigned reviewer, bool revoked) {
     json_t *roles = json_array();
     if (!revoked) (void)json_array_append_new(roles, json_string("reviewer"));
     sim->admin.revoked[reviewer] = revoked;
-    ask(sim, &evd_command_set_member, ids, json_pack("{s:s, s:o}", "investigatorId", text, "roles", roles));
+    json_t *body = json_pack("{s:s, s:o}", "investigatorId", text, "roles", roles);
+    const json_int_t version = sim_membership_version(sim, sim_person(reviewer));
+    if (!revoked) (void)json_object_set_new(body, "base", json_pack("{s:I}", "version", version));
+    ask(sim, &evd_command_set_member, ids, body);
 }
 
 static void release(struct sim *sim) {

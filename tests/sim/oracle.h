@@ -38,6 +38,7 @@ struct sim_membership {
     evd_uuid person;
     uint64_t since;
     bool member;
+    int64_t version;
 };
 
 /* This host has answered that a revocation took effect at this instant. */

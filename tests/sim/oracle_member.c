@@ -24,6 +24,11 @@ bool sim_was_member(const struct sim *sim, evd_uuid person, uint64_t instant) {
     return membership != NULL && membership->member;
 }
 
+int64_t sim_membership_version(const struct sim *sim, evd_uuid person) {
+    const struct sim_membership *membership = membership_at(sim, person, UINT64_MAX);
+    return membership == NULL ? 0 : membership->version;
+}
+
 static void note(struct sim *sim, const struct simulated_commit *commit) {
     struct sim_oracle *oracle = sim->oracle;
     const struct evd_write *write = sim_written(commit, EVD_IN_MEMBERSHIP);
@@ -31,7 +36,8 @@ static void note(struct sim *sim, const struct simulated_commit *commit) {
     if (after == NULL) return;
     struct sim_membership *membership =
         sim_list_add(&oracle->memberships, &oracle->membership_count, &oracle->membership_capacity, sizeof *membership);
-    *membership = (struct sim_membership){after->investigator, simulated_store_now(sim->store), after->roles.count > 0};
+    *membership = (struct sim_membership){after->investigator, simulated_store_now(sim->store), after->roles.count > 0,
+                                          after->base.version};
 }
 
 static void check_revoked(struct sim *sim, const struct sim_attempt *attempt, const struct simulated_commit *commit) {

@@ -313,6 +313,8 @@ void sim_oracle_end(struct sim *sim);
 
 /** After a commit that landed; its tag is the attempt. */
 void sim_oracle_committed(struct sim *sim, const struct simulated_commit *commit);
+/** The version of the person's membership that was last committed; 0 if there is none. */
+int64_t sim_membership_version(const struct sim *sim, evd_uuid person);
 
 /** After an answer was made, before anybody has it. */
 void sim_oracle_answered(struct sim *sim, struct sim_intent *intent, const struct sim_answer *answer,

@@ -189,5 +189,5 @@ types:
     names: {roles: role}
   set_member_request:
     description: A person and all their roles.
-    members: {roles: The full list of roles. An empty list removes the member., base: "If given, the request fails with `StaleBase` when the membership has changed since."}
+    members: {roles: The full list of roles. An empty list removes the member., base: "If given, the request fails with `StaleBase` when the membership has changed since. Without it, so does one that would bring back a removed member."}
     names: {roles: role}

@@ -14,3 +14,10 @@ export async function linked(review: Review, member: Caller): Promise<Caller> {
   await body(link(review, member.id, account.id));
   return account;
 }
+
+/** Sets a member's roles on the version that is current, as one must to bring back a former member. */
+export async function setRolesOnPurpose({ admin, path }: Review, investigatorId: string, roles: readonly string[]) {
+  const { items } = await body(admin.get(`${path}/members`));
+  const { version } = items.find((each: { investigatorId: string }) => each.investigatorId === investigatorId);
+  return body(admin.post(`${path}/members`, { investigatorId, roles, base: { version } }));
+}
