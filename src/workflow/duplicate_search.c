@@ -9,9 +9,9 @@ evd_uuid evd_duplicate_search_scope(const struct evd_call *call) {
 }
 
 const struct evd_operation *evd_duplicate_search_begin(struct evd_call *call, const struct evd_operation_plan *plan,
-                                                       const void *request, bool waits) {
+                                                       const void *state, bool waits) {
     assert(plan->kind == EVD_OPERATION_DUPLICATE_SEARCH);
-    struct evd_operation_start start = {.state = request,
+    struct evd_operation_start start = {.state = state,
                                         .scope = waits ? evd_uuid_nil() : evd_duplicate_search_scope(call),
                                         .result = EVD_NEW(evd_call_arena(call), struct evd_operation_result)};
     start.result->duplicates = EVD_NEW(evd_call_arena(call), struct evd_duplicate_counts);

@@ -87,3 +87,22 @@ test('a batch of studies counts as an import in that finding', async () => {
   assert.match((await unsearchedFinding(review))!.detail!, /^1 /);
   assert.equal((await read(review, 'duplicates/count')).unsearched, 1);
 });
+
+test('an import merges its own records, and only queues the duplicates among older ones', async () => {
+  const review = await Review.create(daemon);
+  const merges = async (csv: string) =>
+    (await read(review, `operations/${(await importCsv(review, csv)).duplicateSearchId}`)).result.duplicates.merged;
+  await importCsv(review, paperIn('Gait Research'), NO_SEARCH);
+  await importCsv(review, paperIn('Gait Res'), NO_SEARCH);
+  assert.equal(await merges('title\nZinc for the common cold\n'), 0);
+  assert.deepEqual(await read(review, 'duplicates/count'), { queued: 1 });
+  assert.match(JSON.stringify(await read(review, 'checks')), /"kind":"duplicates"/);
+
+  const withAbstract = paperIn('Gait Resea').replace('journal\n', 'journal,abstract\n').replace(/\n$/, ',Walk.\n');
+  assert.equal(await merges(withAbstract), 1);
+  assert.equal((await read(review, 'studies')).items.length, 3);
+
+  await find(review);
+  assert.equal((await read(review, 'studies')).items.length, 2);
+  await verified(review);
+});

@@ -13,7 +13,7 @@ evd_uuid evd_duplicate_search_scope(const struct evd_call *call);
  * when that has ended.
  */
 const struct evd_operation *evd_duplicate_search_begin(struct evd_call *call, const struct evd_operation_plan *plan,
-                                                       const void *request, bool waits);
+                                                       const void *state, bool waits);
 
 /**
  * Find the imports that no duplicate search has covered. Scans both kinds of operation, and frees each page after use.

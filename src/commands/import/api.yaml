@@ -67,7 +67,7 @@ operations:
     response: {items: [{id: d1c2b3a4-9586-8776-a594-b3c2d1e0f011, result: added, importId: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, source: "Embase, 2026-03-01", place: 2, record: {title: Aspirin in acute stroke, doi: 10.1000/182}, filled: []}], next: null}
 
 queries:
-  findDuplicates: True unless given. The import waits for a running duplicate search, and starts one with its last batch, which `duplicateSearchId` names. A dry run starts none. With false, its studies are a finding until a search covers them.
+  findDuplicates: True unless given. The import waits for a running duplicate search, and starts one with its last batch, which `duplicateSearchId` names. That merges only this import's records, and queues pairs of older ones. A dry run starts none. With false, its studies are a finding until a search covers them.
   fileName: The file's name, which the operation's report keeps.
   map: "`COLUMN=FIELD`: read this column or tag as that study field, such as `KW=headings`, or skip it with the field `ignore`. May be repeated."
   encoding: The file's character encoding, such as `ISO-8859-2`. Detected unless given.

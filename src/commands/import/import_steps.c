@@ -159,11 +159,11 @@ static void apply_read(struct evd_call *call) {
 
 /* The search is an operation of its own, so that cancelling it does not undo the import. */
 static void finish(struct evd_call *call, struct evd_operation *import) {
-    static const struct evd_find_duplicates_request defaults = {0};
+    const struct evd_duplicate_search_state search = {.import = import->base.id};
     evd_operation_settle(call, import, EVD_OPERATION_SUCCEEDED);
     if (import->finds_duplicates)
         import->duplicate_search =
-            evd_duplicate_search_begin(call, &evd_plan_duplicate_search, &defaults, false)->base.id;
+            evd_duplicate_search_begin(call, &evd_plan_duplicate_search, &search, false)->base.id;
 }
 
 /* A row that could be added when all was judged cannot any more: what was added goes away again. */

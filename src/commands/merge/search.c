@@ -1,6 +1,6 @@
 /*
  * The duplicate search: compare each study with the earlier ones in its blocks, merge the certain pairs, queue the
- * rest.
+ * rest. An import's own search merges only that import's records, and queues the certain pairs among older ones.
  *
  * The blocking index is in memory. After a restart the comparison starts again, and finds the pairs it already stored.
  *
@@ -93,15 +93,33 @@ static const struct evd_transition *try_merge(struct evd_call *call, const struc
     return transition->outcome.code == EVD_OK ? transition : NULL;
 }
 
+/* With its aliases, because two older studies must not become one through a new record that resembles both. */
+static bool is_all_of_import(struct evd_call *call, const struct evd_study *study, evd_uuid import) {
+    if (!evd_uuid_equal(study->imported_by, import)) return false;
+    const struct evd_study **aliases =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, study->aliases.count);
+    for (size_t i = 0; i < study->aliases.count; i++)
+        EVD_WANT(call, STUDY, study->aliases.items[i], &aliases[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < study->aliases.count; i++)
+        if (aliases[i] == NULL || !evd_uuid_equal(aliases[i]->imported_by, import)) return false;
+    return true;
+}
+
+static bool may_merge(struct evd_call *call, struct evd_pair_studies pair, evd_uuid import) {
+    return evd_uuid_is_nil(import) || is_all_of_import(call, pair.duplicate, import) ||
+           is_all_of_import(call, pair.primary, import);
+}
+
 /* `workflow` is NULL when nothing may be merged. */
-static void plan_settlement(struct evd_call *call, const struct evd_workflow *workflow, enum evd_pair_state state,
-                            struct settlement *settlement) {
+static void plan_settlement(struct evd_call *call, const struct evd_workflow *workflow, evd_uuid import,
+                            enum evd_pair_state state, struct settlement *settlement) {
     settlement->pairs = evd_pairs_read(call, settlement->studies.duplicate, settlement->studies.primary);
     settlement->action = DISMISS;
     if (has_state(settlement->pairs, EVD_PAIR_REJECTED)) return;
     /* The imported review lists them as two studies, even if one paper reports both. */
     if (settlement->studies.duplicate->origin != NULL && settlement->studies.primary->origin != NULL) return;
-    if (workflow != NULL && !was_reopened(settlement->pairs))
+    if (workflow != NULL && !was_reopened(settlement->pairs) && may_merge(call, settlement->studies, import))
         settlement->transition = try_merge(call, workflow, settlement->studies, settlement->identities);
     if (settlement->transition != NULL)
         settlement->action = MERGE;
@@ -120,9 +138,9 @@ static bool note_future(struct evd_call *call, struct evd_phase_step *step, cons
 }
 
 static void read_pairs(struct evd_call *call, struct evd_phase_step *step, enum evd_pair_state state) {
-    const struct evd_find_duplicates_request *request = step->state;
+    const struct evd_duplicate_search_state *search = step->state;
     const struct evd_workflow *workflow =
-        request->queue_only || state == EVD_PAIR_PROBABLE ? NULL : evd_workflow_read(call);
+        search->queue_only || state == EVD_PAIR_PROBABLE ? NULL : evd_workflow_read(call);
     const struct evd_value equal = {.kind = EVD_VALUE_TEXT,
                                     .text = evd_name_text(&evd_names_pair_state, evd_name_of(state))};
     struct evd_uuid_map taken;
@@ -146,7 +164,7 @@ static void read_pairs(struct evd_call *call, struct evd_phase_step *step, enum 
         /* A transaction changes each study and its pairs once. The next pass takes what is left. */
         evd_uuid a = studies[i].duplicate->base.id, b = studies[i].primary->base.id;
         if (evd_uuid_map_get(&taken, a) != NULL || evd_uuid_map_get(&taken, b) != NULL) continue;
-        plan_settlement(call, workflow, state, &settlements[i]);
+        plan_settlement(call, workflow, search->import, state, &settlements[i]);
         if (settlements[i].action == LEAVE) continue;
         evd_uuid_map_put(&taken, a, settlements);
         evd_uuid_map_put(&taken, b, settlements);
@@ -232,7 +250,7 @@ static bool planning_derive(struct evd_call *call, struct evd_phase_step *step) 
 
 const struct evd_operation_plan evd_plan_duplicate_search = {
     .kind = EVD_OPERATION_DUPLICATE_SEARCH,
-    .state = &evd_type_find_duplicates_request,
+    .state = &evd_type_duplicate_search_state,
     .needs = EVD_CAN_ADMINISTER,
     .phases = EVD_PHASES({EVD_PHASE_PLANNING, true, planning_read, planning_refuse, planning_derive},
                          {EVD_PHASE_APPLYING, true, certain_read, NULL, settle_derive},
@@ -245,8 +263,10 @@ static void find_read(struct evd_call *call) {
 }
 
 static void find_derive(struct evd_call *call) {
+    const struct evd_find_duplicates_request *request = call->request;
+    const struct evd_duplicate_search_state search = {.queue_only = request->queue_only};
     const bool waits = call->state != NULL;
-    evd_receipt_of_operation(call, evd_duplicate_search_begin(call, &evd_plan_duplicate_search, call->request, waits));
+    evd_receipt_of_operation(call, evd_duplicate_search_begin(call, &evd_plan_duplicate_search, &search, waits));
 }
 
 const struct evd_command evd_command_find_duplicates = {
