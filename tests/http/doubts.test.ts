@@ -3,12 +3,17 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { External } from './support/adoption.js';
+import { pooled } from './support/analyses.js';
 import { fileOf } from './support/bulk.js';
 import { Caller, type Schemas } from './support/caller.js';
+import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
+import { analysisFindings, totalOf } from './support/default_analyses.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { answerList, withLine } from './support/recipes.js';
+import { exported } from './support/results.js';
 import { Review } from './support/review.js';
+import { importFile } from './support/revman.js';
 import { body } from './support/screening.js';
 
 let daemon: Daemon;
@@ -109,4 +114,56 @@ test('a column that only differs stops nothing, unless it parts the benefits fro
     return (await body(lead.ask('POST', '/v1/project-imports/preview', request))).ready;
   }
   assert.deepEqual([await isReady(3), await isReady(20)], [true, false]);
+});
+
+test('-99 in a form’s own column is a question too, and is left out if it stands for a missing value', async () => {
+  const review = await Review.create(daemon);
+  await review.addForm({ target: 1 }, [
+    { id: 'age', label: 'Age', kind: 'decimal' },
+    { id: 'size', label: 'Size', kind: 'integer' },
+  ]);
+  await review.addStudies([{ title: 'Lund' }, { title: 'Berg' }]);
+  const external = await External.ofForm(review);
+  const [lines, reviewer] = [['title,age,size', 'Lund,54.5,400', 'Berg,-99,999'], `reviewer=${review.admin.id}`];
+  assert.deepEqual(await external.questions(lines, reviewer), [CODE]);
+  assert.deepEqual(await external.questions([lines[0]!, lines[2]!], reviewer), [CODE]);
+  assert.deepEqual(await external.questions(lines, reviewer, 'importMissing=true'), [CODE]);
+  assert.deepEqual(await external.questions(lines, reviewer, `answer=${CODE}=perhaps`), [CODE]);
+  assert.doesNotMatch((await review.admin.get(`${review.path}/operations`)).text, /bulkUpdate/);
+
+  await external.load(lines, reviewer, `answer=${CODE}=missing`);
+  await external.adopt();
+  const rows = parseRecords(await exported(review, 'answers.csv'));
+  assert.deepEqual(rows.map((row) => `${row['age']} ${row['size']}`).sort(), [' 999', '54.5 400']);
+});
+
+test('-99 in a form’s own column is loaded if it is a real number', async () => {
+  const review = await Review.create(daemon);
+  await review.addForm({ target: 1 }, [{ id: 'change', label: 'Change', kind: 'decimal' }]);
+  await review.addStudies([{ title: 'Lund' }]);
+  const external = await External.ofForm(review);
+  await external.load(['title,change', 'Lund,-99'], `reviewer=${review.admin.id}`, `answer=${CODE}=number`);
+  await external.adopt();
+  assert.equal(parseRecords(await exported(review, 'answers.csv'))[0]!['change'], '-99');
+});
+
+test('a study that is imported without one side is a finding', async () => {
+  for (const sheet of [SHEET, SHEET.replace('-99,2,45,5.5', '4.7,2,45,-99')]) {
+    const made = await importFile(daemon, sheet, { [CODE]: 'missing', unreadable: 'skip' });
+    assert.deepEqual(await analysisFindings({ get: (path) => made.get(`/${path}`) }), ['oneSide: Moe 2021']);
+  }
+});
+
+test('a sheet whose trials call their arm Aspirin, Aspirin 100 mg and ASA is split only on request', async () => {
+  const sheet = [
+    'Study,Outcome,Direction,Intervention,Comparator,event.e,n.e,event.c,n.c',
+    'Lund 2020,Death,lower,Aspirin,Placebo,10,100,20,100',
+    'Berg 2019,Death,lower,Aspirin 100 mg,Placebo,15,100,30,100',
+    'Moe 2021,Death,lower,ASA,Placebo,40,100,20,100',
+  ].join('\n');
+  const lead = new Caller(daemon, 'evidenced:create-project');
+  const { detail } = await lead.refused('Malformed', 'POST', '/v1/project-imports', fileOf(sheet));
+  assert.match(detail, /Which are pooled together\? \(arms\)/);
+  const { review, get } = await importFile(daemon, sheet, { arms: 'together' });
+  assert.equal(totalOf(await pooled(review, (await get('/analyses')).items[0].id)), '0.81 (0.32 to 2.05)');
 });

@@ -37,9 +37,9 @@ static bool has_titles_or_identifiers(const struct evd_load *load) {
 static void open_file(struct evd_load *load) {
     open_table(load);
     bool has_ids = evd_load_column_find(load->columns, EVD_LOAD_STUDY_ID, evd_uuid_nil()) < load->columns.count;
-    if (evd_load_results_open(load))
-        load->references.refusal = load->file.refusal;
-    else if (load->file.table != NULL && load->form != NULL && !has_ids && !has_titles_or_identifiers(load))
+    const bool is_results = evd_load_results_open(load);
+    load->references.refusal = is_results ? load->file.refusal : evd_load_codes_read(load);
+    if (!is_results && load->file.table != NULL && load->form != NULL && !has_ids && !has_titles_or_identifiers(load))
         (void)evd_load_results_open_names(load);
     load->references.reader = NULL; /* validation opens its own, with the same options */
     load->references.row_count = (int64_t)load->results.count;

@@ -34,7 +34,7 @@ static struct evd_file_answer answer_of(struct evd_text text) {
                                     .value = evd_text_trim((struct evd_text){sign + 1, text.size_bytes - size - 1})};
 }
 
-static struct evd_text answer_to(const struct evd_load *load, const char *id) {
+struct evd_text evd_load_answer(const struct evd_load *load, const char *id) {
     const struct evd_import_line *given = &load->results.given;
     for (size_t i = 0; i < given->answer_count; i++)
         if (evd_cell_is(given->answers[i].id, id)) return given->answers[i].value;
@@ -55,7 +55,7 @@ struct evd_outcome evd_load_results_parse(struct evd_load *load) {
                               EVD_TEXT("\"parameter\":\"answer\""));
     }
     const bool denies_results =
-        evd_cell_is(answer_to(load, "layout"), "questions") || evd_load_whole_decision(call).size_bytes > 0;
+        evd_cell_is(evd_load_answer(load, "layout"), "questions") || evd_load_whole_decision(call).size_bytes > 0;
     if (given->recipes == NULL || !denies_results) return evd_ok();
     return (struct evd_outcome){
         .code = EVD_MALFORMED,
@@ -71,7 +71,7 @@ struct evd_outcome evd_load_results_refuse_formless(const struct evd_load *load)
 }
 
 bool evd_load_skips_unreadable(const struct evd_call *call) {
-    return evd_cell_is(answer_to(call->parts.state, "unreadable"), "skip");
+    return evd_cell_is(evd_load_answer(call->parts.state, "unreadable"), "skip");
 }
 
 static bool holds_result(const struct evd_question *question) {
@@ -132,19 +132,25 @@ static bool has_decisions(const struct evd_load *load) {
     return evd_load_whole_decision(load->call).size_bytes > 0;
 }
 
+/* A load by columns asks these too, so their answers say nothing about the layout. */
+static bool is_about_code(struct evd_text id) {
+    return evd_cell_is(id, "code") || evd_text_starts_with(id, EVD_TEXT("code:"));
+}
+
 /* Only the reader of results would use them. */
 static bool has_answers_about_results(const struct evd_import_line *given) {
     for (size_t i = 0; i < given->answer_count; i++)
-        if (!evd_cell_is(given->answers[i].id, "layout")) return true;
+        if (!evd_cell_is(given->answers[i].id, "layout") && !is_about_code(given->answers[i].id)) return true;
     return false;
 }
 
 bool evd_load_demands_results(const struct evd_load *load) {
-    return load->results.given.recipes != NULL || load->results.given.answer_count > 0;
+    const struct evd_import_line *given = &load->results.given;
+    return given->recipes != NULL || has_answers_about_results(given) || evd_load_answer(load, "layout").size_bytes > 0;
 }
 
 bool evd_load_may_be_results(const struct evd_load *load) {
-    const struct evd_text layout = answer_to(load, "layout");
+    const struct evd_text layout = evd_load_answer(load, "layout");
     if (load->form == NULL) return false;
     if (load->results.given.recipes != NULL) return true;
     if (evd_cell_is(layout, "questions") || has_decisions(load)) return false;
@@ -265,6 +271,14 @@ static void add_question(struct evd_errors *errors, const struct evd_imported_qu
     if (error == NULL) return;
     error->advice = evd_buffer_text(&advice).bytes;
     error->members = evd_buffer_text(&members);
+}
+
+void evd_load_ask_about_code(struct evd_errors *errors, struct evd_text id, struct evd_text text) {
+    struct evd_imported_option options[] = {{.value = EVD_TEXT("missing"), .label = EVD_TEXT("A missing value")},
+                                            {.value = EVD_TEXT("number"), .label = EVD_TEXT("A real number")}};
+    const struct evd_imported_question question = {
+        .id = id, .text = text, .options = options, .option_count = sizeof options / sizeof *options, .is_open = true};
+    add_question(errors, &question);
 }
 
 static bool is_asked(const struct evd_load *load, const struct evd_imported_characteristic *characteristic) {

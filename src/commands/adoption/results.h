@@ -93,6 +93,12 @@ struct evd_study evd_loaded_study_cited(const struct evd_loaded_study *loaded, s
  */
 struct evd_imported_answers evd_loaded_study_answers(struct evd_load *load, const struct evd_loaded_study *loaded);
 
+/** The request's answer to the question with this id; empty if it has none. */
+struct evd_text evd_load_answer(const struct evd_load *load, const char *id);
+
+/** Adds the open question whether a number stands for a missing value. */
+void evd_load_ask_about_code(struct evd_errors *errors, struct evd_text id, struct evd_text text);
+
 /** Has the request said to leave out what cannot be loaded? */
 bool evd_load_skips_unreadable(const struct evd_call *call);
 

@@ -264,6 +264,10 @@ static void parse_answers(const struct parser *parser, size_t first) {
         if (columns.items[at].target != EVD_LOAD_QUESTION || cell_at(parser, at).size_bytes == 0 ||
             !evd_uuid_equal(columns.items[at].reviewer, columns.items[first].reviewer))
             continue;
+        if (evd_load_code_is_missing(parser->load, at, cell_at(parser, at))) {
+            report_omission(parser, "Numbers left out, because they stand for a missing value");
+            continue;
+        }
         positions[cells.count] = at;
         const struct evd_question *question = evd_definition_question(cells.definition, columns.items[at].question);
         bool is_code = question->kind.value == EVD_QUESTION_INTEGER || question->kind.value == EVD_QUESTION_BOOLEAN ||

@@ -166,7 +166,10 @@ void evd_load_reopen(struct evd_call *call, struct evd_bulk_file *file) {
     const bool may_be_table = file->table == NULL || is_table(references->reader);
     if ((may_be_table || load->results.given.recipes != NULL) && evd_load_results_open(load)) return;
     load->has_other_notes = file_contains(call, "RAYYAN-INCLUSION") || file_contains(call, "ASReview_");
-    if (file->refusal.code == EVD_OK && is_table(references->reader)) return;
+    if (file->refusal.code == EVD_OK && is_table(references->reader)) {
+        file->refusal = evd_load_codes_read(load);
+        return;
+    }
     load->columns = evd_load_columns_of_tags(call);
     size_t count = load->columns.count - 1;
     struct evd_text *tags = EVD_NEW_ARRAY(call->arena, struct evd_text, count);

@@ -3,6 +3,7 @@
 #define EVIDENCED_SRC_COMMANDS_ADOPTION_SOURCE_H
 
 #include "commands/adoption/adoption.h"
+#include "commands/adoption/codes.h"
 #include "commands/adoption/columns.h"
 #include "commands/adoption/picks.h"
 #include "commands/adoption/results.h"
@@ -30,7 +31,8 @@ struct evd_load {
     struct evd_load_results results;
     enum evd_decimal_mark mark; /* of the table, once `has_mark` */
     bool has_mark;
-    struct evd_table_row row; /* when importing: the latest row of the table */
+    struct evd_column_codes *codes; /* by column; may be NULL */
+    struct evd_table_row row;       /* when importing: the latest row of the table */
     struct evd_import_file references;
     struct evd_external_value *values; /* of the current row */
     struct evd_external_options options;

@@ -8,6 +8,7 @@
 struct evd_missed_study {
     evd_uuid key, study, outcome;
     const struct evd_analysis *analysis;
+    bool has_one_side;
 };
 
 struct evd_other_comparisons evd_other_comparisons_of(const struct evd_analysis_plan *plan,
@@ -37,18 +38,30 @@ static bool has_control(const struct evd_analysis_rules *rules, const struct evd
     return false;
 }
 
+/* An import creates no arm whose numbers are all missing, so such a study has only the other side. */
+static bool is_lone_side(const struct evd_analysis_rules *rules, const struct evd_study_data *study,
+                         const struct evd_study_result *result) {
+    if (study->arm_count != 1 || result->arm == NULL || result->comparator != NULL) return false;
+    const enum evd_side side = evd_arm_side(rules, study->id, result->arm);
+    return side == EVD_SIDE_INTERVENTION || side == EVD_SIDE_COMPARATOR;
+}
+
 static void add_study(struct evd_other_comparisons *others, const struct evd_analysis *analysis,
                       const struct evd_analysis_rules *rules, const struct evd_study_data *study, bool is_other) {
     for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
         if (!evd_study_result_is_of_outcome(rules, study->id, each)) continue;
         const struct evd_term outcome = evd_sorted_name_find(&rules->names.outcomes, study->id, each->outcome).term;
         const evd_uuid key = evd_assignment_key(study->id, outcome);
-        if (!is_other)
-            evd_uuid_map_add(&others->covered, key);
-        else if (rules->measure->has_comparator && has_control(rules, study, each) &&
-                 evd_uuid_map_add(&others->is_missed, key))
+        if (!is_other) evd_uuid_map_add(&others->covered, key);
+        if (!is_other || !rules->measure->has_comparator) continue;
+        const bool has_one_side = is_lone_side(rules, study, each);
+        if ((has_one_side || has_control(rules, study, each)) && evd_uuid_map_add(&others->is_missed, key))
             *EVD_ARRAY_APPEND(others->arena, others->missed, others->missed_count) =
-                (struct evd_missed_study){.key = key, .study = study->id, .outcome = outcome.key, .analysis = analysis};
+                (struct evd_missed_study){.key = key,
+                                          .study = study->id,
+                                          .outcome = outcome.key,
+                                          .analysis = analysis,
+                                          .has_one_side = has_one_side};
     }
 }
 
@@ -77,10 +90,14 @@ void evd_other_comparisons_check(const struct evd_other_comparisons *others, str
             .form = each->analysis->definition->form,
             .analysis = each->analysis->id,
             .study = each->study,
-            .cause = "otherComparison",
+            .cause = each->has_one_side ? "oneSide" : "otherComparison",
             .subjects = each->outcome,
             .heading = each->analysis->definition->name,
-            .detail = EVD_TEXT("Has this outcome and a control, but is in no analysis of it. Group its arms with "
+            .detail =
+                each->has_one_side
+                    ? EVD_TEXT("Has this outcome for only one side of the comparison, so it is not pooled. Enter the "
+                               "other arm, or leave the study out.")
+                    : EVD_TEXT("Has this outcome and a control, but is in no analysis of it. Group its arms with "
                                "this comparison, or create an analysis of its own.")};
         evd_checklist_add(checks->checklist, observed);
     }

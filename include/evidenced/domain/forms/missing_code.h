@@ -1,0 +1,28 @@
+/* Numbers such as -99 and 9999, which a spreadsheet may use for a missing value. Pure. */
+#ifndef EVIDENCED_DOMAIN_MISSING_CODE_H
+#define EVIDENCED_DOMAIN_MISSING_CODE_H
+
+#include "evidenced/base/text.h"
+
+#include <stdint.h>
+
+/** The number in a trimmed cell if it is 999, -9, -77, 8888 or the like, also with decimal zeros. Otherwise 0. */
+int64_t evd_missing_code_in(struct evd_text cell);
+
+/* The least and the greatest of a column's other numbers; NaN if it has none. */
+struct evd_number_extent {
+    double least, greatest;
+};
+
+/** Is the code so unlike the column's other numbers that a person must say what it is? */
+bool evd_missing_code_is_doubtful(int64_t code, struct evd_number_extent others);
+
+/**
+ * Is the code seldom a real number, so that an answer about it holds in every column? A mean can be -9 and a trial can
+ * have 999 participants, in a file that also uses these as codes.
+ */
+static inline bool evd_missing_code_is_rare(int64_t code) {
+    return code < -10;
+}
+
+#endif
