@@ -298,13 +298,32 @@ static bool is_backfilled(void) {
            BEHIND_READ(&writer, citation_backfill, writer.project, &arena) != NULL;
 }
 
+static evd_uuid screening_stage;
+
+/* The form's stage then takes studies that the screening may exclude, and no stage has recorded since when they go. */
+static void bypass_screening(void) {
+    screening_stage = post(&writer, &evd_command_create_stage, writer.project,
+                           "{'name':'Screening','profile':{'agreement':{'mode':'single'}}}");
+    const evd_uuid stages[] = {writer.stage, screening_stage};
+    for (size_t i = 0; i < EVD_COUNT_OF(stages); i++) {
+        struct evd_stage *stage = BEHIND_READ(&writer, stage, stages[i], &arena);
+        stage->omits_excluded_since = 0;
+        BEHIND_REPLACE(&writer, stage, stage);
+    }
+}
+
+static bool omits_excluded(void) {
+    return BEHIND_READ(&writer, stage, writer.stage, &arena)->omits_excluded_since != 0 ||
+           BEHIND_READ(&writer, stage, screening_stage, &arena)->omits_excluded_since != 0;
+}
+
 static const struct kind {
     const char *name;
     void (*prepare)(void), (*make)(void);
     bool (*is_done)(void); /* NULL: `queue` is empty */
     enum evd_index_number queue;
     int64_t due_in_ms;
-    bool needs_catch_up;
+    bool needs_catch_up, needs_activation;
 } kinds[] = {
     {"claim", furnish, claim, .queue = EVD_INDEX_claim_expiries, .due_in_ms = 3 * HOUR_MS},
     {"stage fence", furnish, fence_stage, .queue = EVD_INDEX_fenced_stages, .due_in_ms = 5 * MINUTE_MS},
@@ -322,6 +341,7 @@ static const struct kind {
     {"new study", furnish_with_list, add_listed_study, is_marked, .needs_catch_up = true},
     {"new list", furnish_with_listed_study, load_list, is_marked, .needs_catch_up = true},
     {"dump", add_other_project, load_dump, is_backfilled, .needs_catch_up = true},
+    {"excluded studies", furnish, bypass_screening, omits_excluded, .needs_catch_up = true, .needs_activation = true},
 };
 
 static bool is_done(const struct kind *kind) {
@@ -338,7 +358,8 @@ static void expect_all_work_done(int level, void (*meanwhile)(const struct kind 
         advance(kind->due_in_ms);
         meanwhile(kind);
         run_for(12);
-        ck_assert_msg(is_done(kind), "%s was missed", kind->name);
+        const bool is_due = !kind->needs_activation || worker.level == EVD_RECORDS_LEVEL;
+        ck_assert_msg(is_done(kind) == is_due, "%s was missed, or did not wait for the activation", kind->name);
         ck_assert_msg(failures == 0, "a job failed on %s", kind->name);
         ck_assert(checkpoints_stored > 0);
         end();
@@ -587,8 +608,7 @@ START_TEST(a_searched_project_is_indexed_first_and_a_dormant_one_never) {
 END_TEST
 
 EVD_TEST_MAIN("operation: due work", work_is_done_after_a_crash,
-              another_daemons_work_is_done_when_it_is_due_or_that_daemon_ends,
-              work_is_done_without_news_of_it_and_no_checkpoint_is_stored_before_activation,
+              another_daemons_work_is_done_when_it_is_due_or_that_daemon_ends, work_is_done_without_news_of_it,
               work_from_before_the_activation_is_done_after_it,
               a_new_list_of_retractions_reaches_dormant_projects_at_once,
               a_checkpoint_waits_for_a_visit_that_is_blocked,

@@ -81,3 +81,21 @@ testUpgrade(
     assert.match(present, /The same data, with the current software/);
   },
 );
+
+testUpgrade(
+  'changes between two versions show the software’s step only if the later one has it',
+  { from: ['0.9.0'], timeout: 60_000 },
+  async ({ daemon }) => {
+    const { review, ada, first, screening } = await openForm(daemon);
+    const save = async (name: string) => (await posted(review.admin, `${review.path}/versions`, { name })).id;
+    await body(screening.decide(ada, first, 'exclude'));
+    const [earlier, later] = [await save('First'), await save('Second')];
+    await upgrade(daemon);
+    async function stepsTo(id: string) {
+      const changes: Schemas['ReviewChanges'] = await read(review, `/versions/${earlier}/changes?to=${id}`);
+      return changes.analyses.flatMap(({ steps }) => steps.map(({ kind }) => kind));
+    }
+    assert.deepEqual(await stepsTo(later), []);
+    assert.deepEqual(await stepsTo(await save('Third')), ['software']);
+  },
+);

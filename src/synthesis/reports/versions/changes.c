@@ -286,6 +286,8 @@ static struct evd_outcome read_requested(struct evd_call *call, struct compariso
     comparison->after.stamp = evd_version_cut(later);
     if (comparison->after.stamp < evd_version_cut(comparison->before.version))
         return evd_flow_malformed(call, &evd_parameter_to, "The second version must be the later one.");
+    comparison->keeps_excluded =
+        !later->omits_excluded && evd_workflow_at(call, comparison->after.stamp)->keeps_excluded;
     return compare(comparison, ret_changes);
 }
 

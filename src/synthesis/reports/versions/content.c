@@ -27,6 +27,7 @@ _Static_assert(EVD_LIMIT_VERSION_BYTES / EVD_MIB == 64, "the gap of a table that
 struct evd_version_draft {
     struct evd_text name, content, summary, markdown, labels;
     struct evd_flow_reads counted;
+    bool omits_excluded;
 };
 
 /* The content. */
@@ -182,7 +183,8 @@ struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text
     struct evd_outcome outcome = seal(call, as_of_ms);
     if (outcome.code == EVD_OK) outcome = read_manuscript(call, as_of_ms == 0, &report, &content.manuscript);
     if (outcome.code != EVD_OK) return outcome;
-    struct evd_version_draft draft = {.name = name, .counted = report->counted};
+    struct evd_version_draft draft = {
+        .name = name, .counted = report->counted, .omits_excluded = !report->workflow->keeps_excluded};
     draft.counted.flow->as_of = evd_stamp_ms(call->cut.stamp);
     outcome = evd_version_content_read(call, report, &draft.counted, evd_stamp_ms(call->cut.stamp), &content, &summary);
     if (outcome.code == EVD_OK) outcome = evd_version_analyses_add(call, report->analyses, &content);
@@ -198,7 +200,8 @@ struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text
 const struct evd_flow_report *evd_version_write(struct evd_call *call, const struct evd_version_draft *draft) {
     struct evd_flow_report *version = EVD_NEW(evd_call_arena(call), struct evd_flow_report);
     *version = (struct evd_flow_report){.base.id = evd_made_id("flowReport", call->ids.project, call->command_id, 0),
-                                        .name = draft->name};
+                                        .name = draft->name,
+                                        .omits_excluded = draft->omits_excluded};
     evd_version_file_write(call, version, EVD_VERSION_CONTENT, draft->content);
     evd_version_file_write(call, version, EVD_VERSION_SUMMARY, draft->summary);
     evd_version_file_write(call, version, EVD_VERSION_MARKDOWN, draft->markdown);
