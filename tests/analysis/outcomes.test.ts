@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { OUTCOMES } from '../console/templates.js';
 import { parseRecords } from '../http/support/csv.js';
+import { Daemon } from '../http/support/daemon.js';
+import { judgedCohorts } from '../http/support/default_analyses.js';
 import { CASES, estimated, means, trial } from '../http/support/pooling.js';
 import { republish } from '../http/support/publishing.js';
 import { cells, exported, outcomeTables, questions, type OutcomeTable, type Tree } from '../http/support/results.js';
@@ -254,6 +256,14 @@ test('analysis.R names the included studies that a pooled result lacks', { skip 
     `Falls|1|${note} S1 n.d., S2 n.d.`,
   ]);
   assert.deepEqual(cells(await analysed(review, undefined, false), 'k', 'notes'), ['2|', '1|']);
+});
+
+test('analysis.R leaves out a result at critical risk of bias, as a new analysis does', { skip }, async (context) => {
+  const daemon = await Daemon.start();
+  context.after(() => daemon.done());
+  const [line] = parseRecords(await analysed((await judgedCohorts(daemon)).review));
+  assert.deepEqual([line!['k'], Math.exp(Number(line!['estimate'])).toFixed(2)], ['2', '0.88']);
+  assert.match(line!['notes']!, /C n\.d\.: not pooled: critical risk of bias/);
 });
 
 test('an estimate of the control against the treatment is left out, not pooled with the wrong sign', async () => {

@@ -19,7 +19,7 @@ import {
 import { approve } from './support/gold.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { counts, means, Meanings } from './support/meaning.js';
-import { complete, questions } from './support/results.js';
+import { cells, complete, exported, questions } from './support/results.js';
 import { Review } from './support/review.js';
 import { importFile } from './support/revman.js';
 import { body } from './support/screening.js';
@@ -38,6 +38,8 @@ async function acceptFirst(made: Meanings, query = ''): Promise<Schemas['Analysi
 
 const sortedArms = async (made: Meanings): Promise<string[]> =>
   (await made.get('analyses')).sorting.arms.map(({ arm }: Schemas['ArmAssignment']) => arm).sort();
+const criticalEffects = async ({ review }: Pick<Meanings, 'review'>, column: string) =>
+  cells(await exported(review, 'effects.csv'), column, 'critical_risk');
 const pointersOf = ({ json }: { json: any }) => json.errors.map(({ code, pointer }: any) => `${code} ${pointer}`);
 
 test('the first proposal pools Aspirin, Aspirin 100 mg and ASA', async () => {
@@ -210,6 +212,7 @@ test('a proposal leaves out a result at critical risk and names it, and the lead
   assert.ok(result.methods.includes(sentence));
   assert.ok(textOf(await manuscriptOf(made.review)).includes(sentence));
   assert.deepEqual(await analysisFindings(made), []);
+  assert.deepEqual(await criticalEffects(made, 'study'), ['A n.d.|false', 'B n.d.|false', 'C n.d.|true']);
 
   const included = await redefine(made.review, result.analysis.id, { criticalRisk: 'included' });
   assert.equal(totalOf(included), '0.59 (0.26 to 1.32)');
@@ -237,6 +240,7 @@ test('only the result that was judged critical is left out, and its study gives 
     ['1 year'],
   );
   assert.match(studies[0]!.explanation!, /^Left out for a critical risk of bias: Death.*5 years/);
+  assert.deepEqual(await criticalEffects(made, 'time'), ['1 year|false', '5 years|true']);
   assert.deepEqual(await analysisFindings(made), []);
 });
 
@@ -255,4 +259,25 @@ test('an import leaves out a study at critical risk, also if its other domains w
     JSON.stringify(await get('/import-report')),
     /critical risk of bias are imported, but not pooled: Holm 2003/,
   );
+});
+
+test('a sheet with only Low and Very high does not get the rule of ROBINS-I', async () => {
+  const sheet = [
+    'Study,Outcome,Treatment events,Treatment total,Control events,Control total,Bias due to confounding,Overall risk of bias',
+    'Lund 2001,Death,18,100,20,100,Low,Low',
+    'Berg 2002,Death,26,100,30,100,Low,Low',
+    'Holm 2003,Death,10,100,40,100,Very high,Very high',
+  ];
+  const { review, get } = await importFile(daemon, sheet.join('\n'), { 'direction:Death': 'lower' });
+  assert.equal(totalOf(await pooled(review, (await get('/analyses')).items[0].id)), '0.59 (0.26 to 1.32)');
+});
+
+test('the effect table marks a result that another form judged critical', async () => {
+  const made = await Meanings.of(daemon, OUTCOMES, ASPIRIN);
+  const { review } = made;
+  assert.doesNotMatch(await exported(review, 'effects.csv'), /critical_risk/);
+  const appraisal = Object.assign(Object.create(review), await review.addForm({ target: 1 }, toolOf('Ours', ROBINS_I)));
+  await complete(appraisal, made.reviewer, review.studies[1]!, { biasOverall: 'level3' });
+  await approve(appraisal);
+  assert.deepEqual(await criticalEffects(made, 'study'), ['A n.d.|false', 'B n.d.|true', 'C n.d.|false']);
 });

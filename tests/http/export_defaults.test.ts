@@ -7,7 +7,7 @@ import { archive } from './support/archive.js';
 import { parseCsv, parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { Extraction } from './support/extraction.js';
-import { approve } from './support/gold.js';
+import { approve, taskPath } from './support/gold.js';
 import { dataOf } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
@@ -123,4 +123,14 @@ test('withdrawn final answers are in no gold export, now or as of a time when th
   assert.deepEqual((await archive(review)).cells('gold.csv', 'study/id'), [review.studies[1]]);
   const { outdated, leftOut } = (await made.manifest()).gold!;
   assert.deepEqual([outdated, leftOut.excluded, leftOut.withdrawn], [1, 1, 1]);
+  const shown = await Promise.all(
+    [1, 2].map((at) => body(review.admin.get(`${taskPath(review, review.studies[at])}/gold`))),
+  );
+  assert.deepEqual(
+    shown.map(({ state, withdrawn }) => [state, withdrawn]),
+    [
+      ['outdated', undefined],
+      [undefined, true],
+    ],
+  );
 });

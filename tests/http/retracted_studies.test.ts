@@ -5,12 +5,14 @@ import { test, type TestContext } from 'node:test';
 import { until } from './locks/cluster.js';
 import { pooled } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
+import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { testData } from './support/data.js';
 import { analyseAll, deaths, judgement, seen, stateKind, summaryOf } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { merge, read, split } from './support/merging.js';
 import { reviewOf } from './support/outcome-form.js';
+import { exported } from './support/results.js';
 import { loadRetractions, retractionFile, type Listed } from './support/retractions.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -411,4 +413,24 @@ test('a paper of the real database is found by its title', { skip: sample.skip }
     journal: 'Computational Intelligence and Neuroscience',
     year: 2022,
   });
+});
+
+test('the tables of results, effects and answers show which study is retracted', async (context) => {
+  const { review } = await Published.of(await start(context), [30, 38], { model: 'inverseVariance' });
+  const marked = async (file: string, query: string, id: string, column: string) => [
+    ...new Set(
+      parseRecords(await exported(review, file, query)).flatMap((row) => (row[column] === 'true' ? row[id] : [])),
+    ),
+  ];
+  const all = async () => [
+    await marked('effects.csv', '', 'study_id', 'retracted'),
+    await marked('results.csv', '', 'study_id', 'study_retracted'),
+    await marked('answers.csv', '?gold=true', 'study/id', 'study/retracted'),
+    await marked('answers-long.csv', '', 'study/id', 'study/retracted'),
+  ];
+  assert.deepEqual(await all(), Array(4).fill([]));
+  await correct(review, review.studies[1]!, { set: { retraction: 'By the journal' } });
+  assert.deepEqual(await all(), Array(4).fill([review.studies[1]]));
+  assert.match(await exported(review, 'results-codebook.csv'), /\nstudy_retracted,/);
+  assert.equal((await exported(review, 'answers.ndjson', '?gold=true')).match(/"studyRetracted":true/g)!.length, 1);
 });

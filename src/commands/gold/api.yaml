@@ -305,6 +305,7 @@ types:
       completedAnyway: "Its candidates had already changed."
       outdated: "It was replaced, has an option that was since mapped, or the task has reopened."
       state: "As in exports. A snapshot that was replaced is `outdated`."
+      withdrawn: "Every extraction behind it was withdrawn, so it is in no result or export, and has no `state`."
       consensus: "One of the study's reviewers reconciled it."
       retractionReason: "Set if this snapshot is a retraction, which has no answers."
       correctionReason: "The `reason` that it was published with."

@@ -5,7 +5,8 @@
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/studies/study.h"
-#include "evidenced/workflow/gold_state.h"
+#include "evidenced/workflow/gold_standing.h"
+#include "evidenced/workflow/history.h"
 #include "evidenced/workflow/present_names.h"
 #include "evidenced/workflow/review.h"
 
@@ -73,6 +74,7 @@ struct gold {
     const struct evd_gold_query *queries[EVD_LIMIT_OPEN_QUERIES];
     struct evd_answers answers;
     enum evd_gold_state state;
+    bool is_withdrawn;
     int64_t sought_seq;
     const struct evd_renames *renames;
 };
@@ -112,7 +114,10 @@ static void gold_read(struct evd_call *call) {
     if (state->snapshot != NULL && state->snapshot->form_version > 1)
         state->sought_seq = evd_gold_left_open_seq(evd_gold_inputs_read(call, state->snapshot));
     const struct evd_gold_subject subject = {state->study, state->snapshot, state->answers.revisions};
-    state->state = evd_uuid_equal(id, task->gold) && gold_refuse(call).code == EVD_OK
+    const bool is_latest = evd_uuid_equal(id, task->gold) && gold_refuse(call).code == EVD_OK;
+    state->is_withdrawn =
+        is_latest && evd_gold_withdrawal_read(call, state->snapshot, evd_form_history_read(call, form), UINT64_MAX);
+    state->state = is_latest && !state->is_withdrawn
                        ? *evd_gold_states_read(call, call->ids.form, UINT64_MAX, &subject, 1)
                        : EVD_GOLD_OUTDATED;
 }
@@ -129,7 +134,8 @@ static void gold_derive(struct evd_call *call) {
                                  .published_at = snapshot->published_at,
                                  .completed_anyway = snapshot->completed_anyway,
                                  .open_queries = (int64_t)task->queries.count,
-                                 .state = evd_name_of(state->state),
+                                 .state = evd_name_of(state->is_withdrawn ? EVD_NONE_OF_gold_state : state->state),
+                                 .is_withdrawn = state->is_withdrawn,
                                  .by_consensus = snapshot->by_consensus,
                                  .retraction = snapshot->retraction,
                                  .reason = snapshot->reason,

@@ -1,6 +1,7 @@
 /*
  * Exports as tables: answers.csv, a row for the study and each element; series.csv, a row for each point.
  */
+#include "evidenced/domain/references/retraction.h"
 #include "export/answers/export.h"
 
 /* Starts the file. These names have a slash, which no question's has. */
@@ -32,12 +33,15 @@ static void write_place(struct evd_sheet_writer *writer, const struct evd_export
 
 static void end_header(struct evd_sheet_writer *writer, const struct evd_export *export) {
     if (export->part->is_gold) evd_sheet_header(writer, "gold/state");
+    if (export->part->has_metadata) evd_sheet_header(writer, "study/retracted");
     evd_sheet_end_row(writer);
 }
 
 static void end_row(struct evd_sheet_writer *writer, const struct evd_export *export,
                     const struct evd_export_entry *entry) {
     if (export->part->is_gold) evd_sheet_text(writer, evd_name_text(&evd_names_gold_state, entry->gold_state));
+    if (export->part->has_metadata)
+        evd_sheet_text(writer, evd_study_is_retracted(entry->study) ? EVD_TEXT("true") : EVD_TEXT("false"));
     evd_sheet_end_row(writer);
 }
 

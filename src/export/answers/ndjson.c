@@ -2,6 +2,7 @@
  * Exports as answers.ndjson: one object a line, all one reviewer answered on one study. The head, then an answer an
  * item, so that a line may be cut into pieces anywhere between.
  */
+#include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/studies/quote.h"
 #include "evidenced/records/json.h"
 #include "export/answers/export.h"
@@ -26,6 +27,7 @@ static void write_head(const struct evd_export *export, const struct evd_export_
                                        .authors = study->authors,
                                        .year = study->year,
                                        .journal = study->journal,
+                                       .is_retracted = evd_study_is_retracted(study),
                                        .reviewer = version->author,
                                        .session = version->session,
                                        .version = version->base.id,

@@ -265,11 +265,12 @@ static struct evd_text add_tables(struct draft *draft, const struct evd_question
 #define JUDGEMENT(name) (1U << EVD_JUDGEMENT_##name)
 
 /* The whole scale of the tool that the judgements suggest, so that later studies can be judged on it. */
-static unsigned scale_of(unsigned used) {
+static unsigned scale_of(unsigned used, bool judges_very_high) {
     const unsigned robins = JUDGEMENT(MODERATE) | JUDGEMENT(SERIOUS) | JUDGEMENT(CRITICAL);
     /* ROBINS-E's "Very high" is read as critical too, but its scale must not bring ROBINS-I's rule on pooling. */
     const unsigned robins_e = JUDGEMENT(SOME_CONCERNS) | JUDGEMENT(HIGH);
-    if ((used & robins) == JUDGEMENT(CRITICAL) && (used & robins_e) != 0) return used | JUDGEMENT(LOW) | robins_e;
+    if ((used & robins) == JUDGEMENT(CRITICAL) && (judges_very_high || (used & robins_e) != 0))
+        return used | JUDGEMENT(LOW) | robins_e;
     if ((used & robins) != 0) return used | JUDGEMENT(LOW) | robins | JUDGEMENT(NO_INFORMATION);
     if ((used & JUDGEMENT(SOME_CONCERNS)) != 0) return used | JUDGEMENT(LOW) | JUDGEMENT(HIGH);
     return used | JUDGEMENT(LOW) | JUDGEMENT(UNCLEAR) | JUDGEMENT(HIGH);
@@ -306,7 +307,7 @@ static void add_bias(struct draft *draft, struct evd_text outcomes) {
             used |= 1U << evd_imported_judgement_named(study->judgements[i].judgement);
         }
     }
-    struct evd_question question = judgement_question(scale_of(used), draft->arena);
+    struct evd_question question = judgement_question(scale_of(used, review->judges_very_high), draft->arena);
     const struct evd_question assessed = {
         .id = EVD_TEXT("assessed"), .label = EVD_TEXT("Results assessed"), .kind = evd_name_of(EVD_QUESTION_UNIT)};
     draft->section = EVD_TEXT("Risk of bias");

@@ -70,8 +70,9 @@ static void name_columns(struct evd_result_columns *columns, struct evd_arena *a
     }
 }
 
-struct evd_text evd_result_figure_column(const struct evd_result_columns *columns, struct evd_arena *arena) {
-    struct evd_text name = EVD_TEXT("from_figure");
+struct evd_text evd_result_extra_column(const struct evd_result_columns *columns, const char *wanted,
+                                        struct evd_arena *arena) {
+    struct evd_text name = evd_text_from(wanted);
     while (EVD_LIST_FIND(*columns, name, name) != NULL)
         name = evd_text_print(arena, EVD_TEXT_FMT "_", EVD_TEXT_ARG(name));
     return name;

@@ -170,8 +170,8 @@ static void paper_read(struct evd_call *call, const struct evd_export_stream *st
     bool is_earlier = evd_call_argument(call, &evd_parameter_as_of).count > 0;
     struct evd_report *report = NULL;
     (void)stream;
-    paper->outcome =
-        evd_export_report_read(call, evd_export_manuscript_parts(call) | EVD_REPORT_DISPUTED_EFFECTS, &report);
+    paper->outcome = evd_export_report_read(
+        call, evd_export_manuscript_parts(call) | EVD_REPORT_MARKS | EVD_REPORT_CRITICAL_EFFECTS, &report);
     if (paper->outcome.code != EVD_OK) return;
     struct evd_arena *arena = report->totals;
     *paper = (struct evd_paper){.call = call,

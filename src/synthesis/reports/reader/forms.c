@@ -3,6 +3,7 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/workflow/merge.h"
 #include "export/answers/export.h"
@@ -54,17 +55,31 @@ static struct evd_outcome read_form(struct evd_call *call, const struct evd_repo
     return evd_not_found("The form had not been published at the time of this export.");
 }
 
+/* The named forms, and after them the staged ones that the report may need. */
+static struct evd_uuids forms_to_read(const struct evd_report *report, struct evd_arena *arena) {
+    const struct evd_uuids named = report->request.forms;
+    if (named.count > 0 && (report->request.parts & EVD_REPORT_CRITICAL_EFFECTS) == 0) return named;
+    const struct evd_uuids staged = evd_forms_in_stages(report->workflow, arena);
+    struct evd_uuids ids = {.items = EVD_NEW_ARRAY(arena, evd_uuid, named.count + staged.count)};
+    for (size_t i = 0; i < named.count; i++)
+        ids.items[ids.count++] = named.items[i];
+    for (size_t i = 0; i < staged.count; i++)
+        if (!evd_uuids_contain(named, staged.items[i])) ids.items[ids.count++] = staged.items[i];
+    return ids;
+}
+
 struct evd_outcome evd_report_forms_read(struct evd_call *call, struct evd_report *report) {
     const struct evd_report_request *request = &report->request;
-    bool are_named = request->forms.count > 0;
-    const struct evd_uuids ids =
-        are_named ? request->forms : evd_forms_in_stages(report->workflow, evd_call_arena(call));
+    const struct evd_uuids ids = forms_to_read(report, evd_call_arena(call));
     report->forms = EVD_NEW_ARRAY(request->arena, struct evd_report_form, ids.count);
     for (size_t i = 0; i < ids.count; i++) {
         struct evd_report_form *form = &report->forms[report->form_count];
         *form = (struct evd_report_form){.results.id = ids.items[i]};
         struct evd_outcome outcome = read_form(call, request, form);
-        if (outcome.code == EVD_NOT_FOUND && !are_named) continue;
+        const bool is_named = i < request->forms.count, is_extra = !is_named && request->forms.count > 0;
+        if (outcome.code == EVD_NOT_FOUND && !is_named) continue;
+        if (is_extra && form->results.definition != NULL && !evd_bias_form_has_critical_rule(&form->results.bias))
+            continue;
         if (outcome.code != EVD_OK) return outcome;
         evd_uuid_map_init(&form->gold, request->arena, EXPECTED_GOLD);
         evd_uuid_map_init(&form->gold_on_linked, request->arena, 1);

@@ -1,6 +1,7 @@
 /* A batch of a form's studies with their gold, usually in three store calls. */
 #include "evidenced/domain/references/field_history.h"
 #include "evidenced/migrations/readers/workflow/old_lineage.h"
+#include "evidenced/records/list.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/results/replaced.h"
 #include "evidenced/workflow/gold_standing.h"
@@ -9,6 +10,7 @@
 #include "evidenced/workflow/revisions.h"
 #include "export/answers/export.h"
 #include "synthesis/reports/reader/parts.h"
+#include "synthesis/reports/versions/retractions.h"
 
 #include <assert.h>
 
@@ -307,15 +309,19 @@ static bool has_disputed_effect(const struct evd_gold_batch *batch) {
     return false;
 }
 
-struct evd_outcome evd_report_find_disputed_effects(struct evd_call *call, const struct evd_report *report,
-                                                    struct evd_report_form *form) {
+struct evd_outcome evd_report_find_marks(struct evd_call *call, const struct evd_report *report,
+                                         struct evd_report_form *form) {
     struct evd_study_summaries *unused;
     struct evd_gold_batch batch = {0};
-    while (form->results.effects.has_results && !form->results.has_disputed_effects && batch.outcome.code == EVD_OK &&
-           batch.after.next < form->studies.count) {
+    struct evd_former_links former = {0};
+    while (batch.outcome.code == EVD_OK && batch.after.next < form->studies.count) {
         const struct evd_reader_scope scope = evd_reader_scope_inherit(call);
         batch = read_batch(call, report, &(struct evd_summarisers){.form = form}, batch.after, true, &unused);
-        form->results.has_disputed_effects = has_disputed_effect(&batch);
+        form->results.has_disputed_effects |= has_disputed_effect(&batch);
+        evd_result_studies_mark_retracted(call, report, &former, batch.studies, batch.count);
+        for (const struct evd_result_study *study = batch.studies; study < batch.studies + batch.count; study++)
+            if (study->is_retracted && study->gold != NULL)
+                EVD_LIST_PUT(report->request.arena, form->results.retracted, NULL, &study->labelled->id);
         evd_reader_scope_end(call, &scope);
     }
     return batch.outcome;

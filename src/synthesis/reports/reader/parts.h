@@ -29,9 +29,12 @@ struct evd_outcome evd_report_forms_label(struct evd_call *call, struct evd_repo
 void evd_report_gold_heads_read(struct evd_call *call, struct evd_report *report);
 void evd_report_forms_add(struct evd_call *call, struct evd_report *report, struct evd_cut_studies studies);
 
-/** Sets the form's `has_disputed_effects`, which a file needs before its first row. StoreCorrupt. */
-struct evd_outcome evd_report_find_disputed_effects(struct evd_call *call, const struct evd_report *report,
-                                                    struct evd_report_form *form);
+/** Sets the form's `has_disputed_effects` and `retracted`, which a file needs before its first row. StoreCorrupt. */
+struct evd_outcome evd_report_find_marks(struct evd_call *call, const struct evd_report *report,
+                                         struct evd_report_form *form);
+
+/** Likewise for every form's `critical_effects`. StoreCorrupt or SizeLimitExceeded. */
+struct evd_outcome evd_report_find_critical_effects(struct evd_call *call, struct evd_report *report);
 
 /** Sets its studies' `answered_seq`. Fetches. */
 void evd_gold_batch_add_answered_versions(struct evd_call *call, const struct evd_gold_batch *batch);

@@ -269,8 +269,10 @@ struct evd_outcome evd_report_read(struct evd_call *call, struct evd_report_requ
         outcome = evd_report_forms_read(call, report);
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_COLUMNS)) outcome = evd_report_forms_label(call, report);
     if (outcome.code == EVD_OK && is_long) outcome = read_records(call, report);
-    for (size_t i = 0; has_any(report, EVD_REPORT_DISPUTED_EFFECTS) && i < report->form_count; i++)
-        if (outcome.code == EVD_OK) outcome = evd_report_find_disputed_effects(call, report, &report->forms[i]);
+    for (size_t i = 0; has_any(report, EVD_REPORT_MARKS) && i < report->form_count; i++)
+        if (outcome.code == EVD_OK) outcome = evd_report_find_marks(call, report, &report->forms[i]);
+    if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_CRITICAL_EFFECTS))
+        outcome = evd_report_find_critical_effects(call, report);
     if (outcome.code == EVD_OK) *ret_report = report;
     return outcome;
 }

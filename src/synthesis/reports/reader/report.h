@@ -26,16 +26,17 @@ enum evd_report_part {
     EVD_REPORT_RESULTS = EVD_REPORT_COLUMNS | EVD_REPORT_STUDIES,
     EVD_REPORT_LISTS = 4,
     EVD_REPORT_METHODS = 8,
-    EVD_REPORT_CHECKS = 16,             /* only with the results and the analyses, and for the present */
-    EVD_REPORT_ANALYSES = 32,           /* only with the results; the next two only with this */
-    EVD_REPORT_ONE_ANALYSIS = 64,       /* the one in the path, with the sources of its numbers */
-    EVD_REPORT_PROPOSALS = 128,         /* every result, whether an analysis uses it or not */
-    EVD_REPORT_INCLUDED_ONLY = 256,     /* of each form's studies; not with lists, methods or checks */
-    EVD_REPORT_AMENDMENTS = 512,        /* only with the methods */
-    EVD_REPORT_FINAL_RESULTS = 2048,    /* only with all analyses: every result as text, to list those not pooled */
-    EVD_REPORT_SYNTHESES = 65536,       /* only with the results: those that pool nothing */
-    EVD_REPORT_NO_TABLES = 131072,      /* studies get no effects or judgements; not with the analyses */
-    EVD_REPORT_DISPUTED_EFFECTS = 4096, /* only with the results: each form's `has_disputed_effects` */
+    EVD_REPORT_CHECKS = 16,          /* only with the results and the analyses, and for the present */
+    EVD_REPORT_ANALYSES = 32,        /* only with the results; the next two only with this */
+    EVD_REPORT_ONE_ANALYSIS = 64,    /* the one in the path, with the sources of its numbers */
+    EVD_REPORT_PROPOSALS = 128,      /* every result, whether an analysis uses it or not */
+    EVD_REPORT_INCLUDED_ONLY = 256,  /* of each form's studies; not with lists, methods or checks */
+    EVD_REPORT_AMENDMENTS = 512,     /* only with the methods */
+    EVD_REPORT_FINAL_RESULTS = 2048, /* only with all analyses: every result as text, to list those not pooled */
+    EVD_REPORT_SYNTHESES = 65536,    /* only with the results: those that pool nothing */
+    EVD_REPORT_NO_TABLES = 131072,   /* studies get no effects or judgements; not with the analyses */
+    EVD_REPORT_MARKS = 4096,         /* only with the results: each form's `has_disputed_effects` and `retracted` */
+    EVD_REPORT_CRITICAL_EFFECTS = 262144, /* likewise; forms that can judge a result critical follow the named ones */
     EVD_REPORT_PUBLISHED = 8192, /* it is stored for others, so its marks must not rest on what only the caller sees */
     EVD_REPORT_CHANGES = 1024    /* since the previous version; it uses all of call->parts.arenas */
 };

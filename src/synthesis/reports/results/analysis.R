@@ -18,13 +18,15 @@ BETTER <- c()
 # A fall of 8 may be printed as -8 or as an improvement of 8. To pool a study's changes with final scores, give 1 if they
 # are follow-up minus baseline, or -1 if they are the reverse, such as c("Lund 2020" = 1, "Berg 2019" = -1).
 CHANGE_SIGN <- c()
+# ROBINS-I advises against pooling results at critical risk of bias. TRUE pools them anyway.
+POOL_CRITICAL <- FALSE
 # Does `subgroup` name experiments, each with its own arms? The download sets this from the form.
 EXPERIMENTS <- FALSE
 stopifnot(BETTER %in% c("lower", "higher"), CHANGE_SIGN %in% c(1, -1))
 
 read_effects <- function(path) {
   texts <- c("study", "outcome", "time", "subgroup", "treatment", "control", "type", "study_id",
-             "design", "unit", "better", "score", "measure", "adjusted_for")
+             "design", "unit", "better", "score", "measure", "adjusted_for", "retracted", "critical_risk")
   d <- read.csv(path, colClasses = "character", encoding = "UTF-8", na.strings = NULL, check.names = FALSE)
   names(d)[1] <- "study" # it may start with a byte order mark
   if (nrow(d) == 0) stop(path, " has no results. left-out.csv says why.", call. = FALSE)
@@ -130,6 +132,7 @@ with_variants <- function(d) {
 
 without_unusable <- function(d) {
   raw <- d$type != "estimate"
+  d <- declined(d, d$critical_risk == "true" & !POOL_CRITICAL, "critical risk of bias (see POOL_CRITICAL in analysis.R)")
   d <- declined(d, d$type == "median", "medians")
   d <- declined(d, raw & d$design == "crossover", "crossover trial without a paired estimate")
   d <- declined(d, d$type == "dichotomous" & d$design == "caseControl" & d$measure != "OR",
@@ -383,13 +386,14 @@ assumptions <- function(d) {
     if (d$measure[1] == "SMD") several(d$unit, "Check the direction of benefit of each scale"))
 }
 
-# The studies whose numbers are not as printed. Older forms lack some of these columns.
+# The studies whose numbers are not as printed, or need a warning. Older forms lack some of these columns.
 conversions <- function(d) {
   named <- function(columns, values, wording) {
     rows <- Reduce(`|`, lapply(d[intersect(columns, names(d))], `%in%`, values), FALSE)
     if (any(rows)) paste0(wording, ": ", joined(d$study[rows]))
   }
   c(paste0(d$study, " is adjusted for: ", d$adjusted_for)[d$adjusted_for != ""],
+    named("retracted", "true", "Retracted"), named("critical_risk", "true", "At critical risk of bias"),
     named("sd_from_se", c("treatment", "control", "both"), "SD calculated from a standard error"),
     named(c("sd1i_method", "sd2i_method"), "from_ci_t", "SD calculated from a confidence interval"),
     named("sei_method", "from_ci_normal", "Standard error calculated from a confidence interval"),

@@ -2,6 +2,8 @@
 #include "synthesis/reports/results/results.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/records/list.h"
+#include "evidenced/synthesis/domain/analysis/critical_effects.h"
 
 static void write_subject(struct evd_sheet_writer *writer, const struct evd_result_subject *subject) {
     evd_sheet_text(writer, subject->outcome);
@@ -82,6 +84,8 @@ static void effects_header(struct evd_results_page *page) {
     if (has_covariates(page)) evd_sheet_header(&page->writer, "adjusted_for");
     if (page->form->effects.has_descriptions) evd_sheet_header(&page->writer, "description");
     if (page->form->has_disputed_effects) evd_sheet_header(&page->writer, "disputed");
+    if (page->form->retracted.count > 0) evd_sheet_header(&page->writer, "retracted");
+    if (page->form->critical_effects.arena != NULL) evd_sheet_header(&page->writer, "critical_risk");
 }
 
 /* An empty result where the row has none of that owner. */
@@ -161,6 +165,18 @@ static void write_from_figures(struct evd_results_page *page, const struct evd_r
     evd_sheet_text(&page->writer, evd_buffer_text(&names));
 }
 
+static void write_marks(struct evd_results_page *page, const struct evd_result_study *study,
+                        const struct evd_effect *effect) {
+    const struct evd_result_form *form = page->form;
+    const evd_uuid id = study->labelled->id;
+    if (form->has_disputed_effects)
+        evd_results_write_flag(page, evd_marks_cover(&study->marks, &effect->treatment->subject));
+    if (form->retracted.count > 0) evd_results_write_flag(page, evd_uuids_contain(form->retracted, id));
+    if (form->critical_effects.arena == NULL) return;
+    const evd_uuid key = evd_critical_effect_key(id, (size_t)(effect - study->effects.effects));
+    evd_results_write_flag(page, evd_uuid_map_get(&form->critical_effects, key) != NULL);
+}
+
 static void write_effect(struct evd_results_page *page, const struct evd_result_study *study,
                          const struct evd_effect *effect) {
     const struct evd_result *treatment = effect->treatment, *control = effect->control;
@@ -174,7 +190,7 @@ static void write_effect(struct evd_results_page *page, const struct evd_result_
                    control == NULL ? evd_result_reported(treatment, EVD_MEASURE_COMPARATOR) : control->subject.arm);
     evd_sheet_text(writer, evd_text_from(evd_result_type_name(treatment->type)));
     write_arms(page, effect);
-    evd_sheet_text(writer, evd_text_from(comparisons > 1 ? "true" : "false"));
+    evd_results_write_flag(page, comparisons > 1);
     evd_sheet_integer(writer, (int64_t)comparisons);
     evd_sheet_id(writer, study->labelled->id);
     if (has_more_columns(page)) write_more_columns(writer, effect);
@@ -184,8 +200,7 @@ static void write_effect(struct evd_results_page *page, const struct evd_result_
     }
     if (has_covariates(page)) write_reported(writer, treatment, EVD_MEASURE_ADJUSTED_FOR);
     if (page->form->effects.has_descriptions) evd_sheet_text(writer, treatment->description);
-    if (page->form->has_disputed_effects)
-        evd_sheet_text(writer, evd_text_from(evd_marks_cover(&study->marks, &treatment->subject) ? "true" : "false"));
+    write_marks(page, study, effect);
     evd_sheet_end_row(writer);
 }
 

@@ -58,15 +58,16 @@ struct sending {
 };
 
 static struct evd_outcome begin(struct evd_call *call, const struct evd_result_format *format, struct sending *state) {
-    /* The studies decide whether there is a column for figures. */
+    /* The studies decide whether there are columns for figures and marks. */
     bool needs_studies = format->study != NULL || format->needs_columns;
     unsigned parts = needs_studies ? EVD_REPORT_RESULTS : EVD_REPORT_COLUMNS;
     if (needs_studies && !format->names_others) parts |= EVD_REPORT_INCLUDED_ONLY;
-    if (needs_studies && format->needs_effects) parts |= EVD_REPORT_DISPUTED_EFFECTS;
+    if (needs_studies && (format->needs_effects || format->needs_columns)) parts |= EVD_REPORT_MARKS;
+    if (needs_studies && format->needs_effects) parts |= EVD_REPORT_CRITICAL_EFFECTS;
     if (evd_uuid_is_nil(call->ids.form)) return evd_outcome_of(EVD_NOT_FOUND);
     struct evd_outcome outcome = evd_export_report_read(call, parts, &state->report);
     if (outcome.code != EVD_OK) return outcome;
-    assert(state->report->form_count == 1);
+    assert(state->report->form_count >= 1);
     struct evd_arena *arena = state->report->request.arena;
     state->results = EVD_NEW(arena, struct evd_results);
     *state->results = (struct evd_results){.format = format, .form = &state->report->forms->results, .arena = arena};

@@ -48,6 +48,10 @@ struct evd_result_format {
  */
 bool evd_results_next_row(struct evd_results_page *page);
 
+static inline void evd_results_write_flag(struct evd_results_page *page, bool is_set) {
+    evd_sheet_text(&page->writer, is_set ? EVD_TEXT("true") : EVD_TEXT("false"));
+}
+
 /**
  * Start a file whose first three members are set. NotFound if the form's questions do not measure what the format
  * needs; SizeLimitExceeded, with its text in `scratch`.

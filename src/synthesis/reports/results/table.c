@@ -3,13 +3,18 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/domain/studies/chart.h"
+#include "evidenced/records/list.h"
+
+static struct evd_text extra_column(const struct evd_results_page *page, const char *name) {
+    return evd_result_extra_column(&page->results->columns, name, page->arena);
+}
 
 static void results_header(struct evd_results_page *page) {
     evd_sheet_header(&page->writer, EVD_RESULT_FIXED_COLUMNS);
     for (size_t i = 0; i < page->results->columns.count; i++)
         evd_sheet_text(&page->writer, page->results->columns.items[i].name);
-    if (page->form->has_figures)
-        evd_sheet_text(&page->writer, evd_result_figure_column(&page->results->columns, page->arena));
+    if (page->form->has_figures) evd_sheet_text(&page->writer, extra_column(page, "from_figure"));
+    if (page->form->retracted.count > 0) evd_sheet_text(&page->writer, extra_column(page, "study_retracted"));
 }
 
 static void add_marked_numbers(struct evd_buffer *names, struct evd_quotes quotes,
@@ -50,6 +55,8 @@ static void write_row(struct evd_results_page *page, const struct evd_result_stu
         if (cell.is_from_figure) evd_buffer_add_item(&from_figure, "; ", page->results->columns.items[i].name);
     }
     if (page->form->has_figures) evd_sheet_text(writer, evd_buffer_text(&from_figure));
+    if (page->form->retracted.count > 0)
+        evd_results_write_flag(page, evd_uuids_contain(page->form->retracted, study->labelled->id));
     evd_sheet_end_row(writer);
 }
 
@@ -132,9 +139,13 @@ static void codebook_rows(struct evd_results_page *page) {
         write_fixed_column(page, fixed[i]);
     for (size_t i = 0; i < page->results->columns.count; i++)
         if (evd_results_next_row(page)) write_column(page, &page->results->columns.items[i]);
-    const char *const figures[CODEBOOK_COLUMNS] = {evd_result_figure_column(&page->results->columns, page->arena).bytes,
+    const char *const figures[CODEBOOK_COLUMNS] = {extra_column(page, "from_figure").bytes,
                                                    "The columns of this row that were read from a figure", "text"};
     if (page->form->has_figures) write_fixed_column(page, figures);
+    const char *const retracted[CODEBOOK_COLUMNS] = {extra_column(page, "study_retracted").bytes,
+                                                     "Whether a report of the study is retracted", "boolean",
+                                                     "true; false"};
+    if (page->form->retracted.count > 0) write_fixed_column(page, retracted);
 }
 
 EVD_RESULT_SOURCE(codebook, .needs_columns = true, .header = codebook_header, .end = codebook_rows);

@@ -335,6 +335,7 @@ struct evd_imported_review {
     size_t outcome_count;
     struct evd_imported_bias_domain *bias_domains;
     size_t bias_domain_count;
+    bool judges_very_high;                  /* a judgement that is read as critical has that name, as in ROBINS-E */
     bool numbers_effects;                   /* so its form asks for the number, also for the studies that come later */
     bool has_disjoint_subgroups;            /* those of one study share no participant */
     struct evd_imported_analysis *analyses; /* none: the import proposes them */

@@ -13,8 +13,11 @@ struct evd_result_form {
     struct evd_dataset dataset;
     struct evd_effect_form effects;
     struct evd_bias_form bias;
-    bool has_figures;          /* the gold of an included study has a number from a figure */
-    bool has_disputed_effects; /* for the caller; read only for effects.csv */
+    bool has_figures; /* the gold of an included study has a number from a figure */
+    /* Read only for the tables that mark their rows. */
+    bool has_disputed_effects;            /* for the caller */
+    struct evd_uuids retracted;           /* the studies with gold and a retracted report */
+    struct evd_uuid_map critical_effects; /* by evd_critical_effect_key; may be zero */
 };
 
 /* A study in a stage of the form, or one that a reader might miss there. */

@@ -31,8 +31,10 @@ struct evd_result_columns {
 bool evd_result_columns(const struct evd_dataset *dataset, const struct evd_definition *newest,
                         struct evd_result_columns *ret_columns);
 
-/** `from_figure`, with as many underscores after it as keep it apart from the questions' columns. */
-struct evd_text evd_result_figure_column(const struct evd_result_columns *columns, struct evd_arena *arena);
+/** The name of a column such as `from_figure`, with as many underscores after it as keep it apart from the questions'
+ * columns. */
+struct evd_text evd_result_extra_column(const struct evd_result_columns *columns, const char *wanted,
+                                        struct evd_arena *arena);
 
 struct evd_result_cell {
     struct evd_text text;

@@ -194,6 +194,7 @@ static void take_judgement(struct evd_sheet_reader *reader, const struct evd_she
     const bool is_asked =
         is_sign || (is_word && text.size_bytes <= OPTION_BYTES && find_any(text, "=\t\r\n") == text.size_bytes);
     const struct evd_text meaning = is_asked ? ask_about_sign(reader, text, is_word) : text;
+    reader->review.judges_very_high |= begins(meaning, "very") && equals(evd_sheet_judgement(meaning), "Critical");
     if (evd_sheet_judgement(meaning).size_bytes > 0)
         add_judgement(reader, place, column, study, evd_sheet_judgement(meaning));
     else if (is_word && (!is_asked || meaning.size_bytes == 0))
