@@ -22,26 +22,31 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     return evd_recheck_refuse(call, publication->criteria, request->policy);
 }
 
+void evd_profile_version_write(struct evd_call *call, struct evd_profile *profile,
+                               struct evd_profile_definition *definition) {
+    profile->published_seq++;
+    profile->agreement = definition->agreement;
+    struct evd_profile_version version = {.base.id = evd_profile_version_id(profile, profile->published_seq),
+                                          .profile = profile->base.id,
+                                          .seq = profile->published_seq,
+                                          .definition = definition,
+                                          .published_by = call->caller,
+                                          .published_at = call->now_ms};
+    EVD_INSERT_RECORD(call, profile_version, &version);
+}
+
 static void publish_derive(struct evd_call *call) {
     const struct evd_publish_profile_request *request = call->request;
     const struct evd_publication *publication = call->state;
     struct evd_profile *profile = publication->head->profile;
-    struct evd_profile_version version = {.base.id = evd_profile_version_id(profile, publication->seq),
-                                          .profile = profile->base.id,
-                                          .seq = publication->seq,
-                                          .definition = profile->draft,
-                                          .published_by = call->caller,
-                                          .published_at = call->now_ms};
-    EVD_INSERT_RECORD(call, profile_version, &version);
-    profile->published_seq = version.seq;
-    profile->agreement = profile->draft->agreement;
+    evd_profile_version_write(call, profile, profile->draft);
     profile->draft = NULL;
     evd_uuid operation = evd_publication_commit(call, publication, request->policy, (struct evd_definition_change){0});
     struct evd_profile_publication_receipt receipt = {.command_id = call->command_id,
                                                       .stamp = call->stamp,
                                                       .id = profile->base.id,
                                                       .version = profile->base.version,
-                                                      .seq = version.seq,
+                                                      .seq = profile->published_seq,
                                                       .operation = operation};
     evd_call_receipt(call, &evd_type_profile_publication_receipt, &receipt);
 }

@@ -84,6 +84,10 @@ struct evd_next_version {
 /** Compile the form's draft as its next version. Fetches. Returns NULL if the draft record is missing. */
 struct evd_next_version *evd_next_version_read(struct evd_call *call, const struct evd_form *form);
 
+/** Insert a profile's next version, and put its number and agreement on the head, which the caller writes. */
+void evd_profile_version_write(struct evd_call *call, struct evd_profile *profile,
+                               struct evd_profile_definition *definition);
+
 /* Rechecks: a profile's publication can reopen the studies that were decided with one verdict or reason. */
 
 /** The published version of a profile. Fetches. Returns NULL for a form, and before the first publication. */

@@ -134,18 +134,11 @@ static void write_profile(struct evd_call *call, const struct resized_stage *sta
         return;
     }
     struct evd_head head = {.profile = profile, .record = &profile->base, .fence = &profile->fence};
-    const struct evd_publication publication = {.head = &head, .seq = ++profile->published_seq};
-    struct evd_profile_version version = {.base.id = evd_profile_version_id(profile, publication.seq),
-                                          .profile = profile->base.id,
-                                          .seq = publication.seq,
-                                          .definition = resized(call, stage->criteria->definition),
-                                          .published_by = call->caller,
-                                          .published_at = call->now_ms};
+    evd_profile_version_write(call, profile, resized(call, stage->criteria->definition));
+    const struct evd_publication publication = {.head = &head, .seq = profile->published_seq};
     const struct evd_definition_event event = {.operation = operation->base.id,
-                                               .seq = version.seq,
-                                               .policy = evd_policy_set(call, &publication, version.seq, NULL)};
-    EVD_INSERT_RECORD(call, profile_version, &version);
-    profile->agreement = version.definition->agreement;
+                                               .seq = publication.seq,
+                                               .policy = evd_policy_set(call, &publication, publication.seq, NULL)};
     profile->fence = evd_fence_new(call, operation);
     evd_head_write(call, &head);
     evd_definition_event_write(call, head.record, EVD_EVENT_PUBLISHED, event);
