@@ -12,7 +12,7 @@ import { edit, posted, read, republish, settled } from './support/publishing.js'
 import { complete, flatten, type Tree } from './support/results.js';
 import { Review } from './support/review.js';
 import { estimatesOf, importFile, revManFile } from './support/revman.js';
-import { body } from './support/screening.js';
+import { body, Screening } from './support/screening.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
@@ -494,4 +494,24 @@ test('a unit changes only if the request says that its label was wrong, and its 
   assert.match((await review.admin.get(`${review.path}/forms/${review.form}/exports/effects.csv`)).text, /,NRS,/);
   assert.equal(await estimate(), -10);
   assert.equal((await read(review, '/analyses')).items[0].definition.unit, 'NRS');
+});
+
+test('in a stage that takes every study, an excluded one is not asked for additions and blocks nothing', async () => {
+  const { review, ada } = await finished();
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  await ask(review);
+  const asked = async () => ({
+    owed: await owed(review, ada),
+    waiting: (await waiting(review, ada)).filter((each) => each.startsWith('additions')),
+    blockers: (await read(review, `/stages/${review.stage}/readiness`)).blockerCount,
+  });
+  const before = await asked();
+  assert.deepEqual([before.owed, before.waiting.length, before.blockers], [[true], 1, 2]);
+
+  const { decisionId: baseDecision } = await body(screening.decide(ada, review.studies[0]!, 'exclude'));
+  assert.deepEqual(await asked(), { owed: [], waiting: [], blockers: 0 });
+  await verified(review);
+
+  await body(screening.decide(ada, review.studies[0]!, 'include', { baseDecision }));
+  assert.deepEqual(await asked(), before);
 });

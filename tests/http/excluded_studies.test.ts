@@ -89,3 +89,50 @@ test('Maybes alone include no study at a later screening, unless its profile say
   const conflicts = profiles.map(({ definition }) => definition.agreement.unsureIsConflict === true);
   assert.deepEqual(conflicts, [false, true, false, true]);
 });
+
+test('a second stage of a profile takes what the first takes, unless it says otherwise', async () => {
+  const review = await Review.ready(daemon);
+  const { profile: abstracts } = await Screening.add(review, SINGLE);
+  const { profile: profileId } = await Screening.add(review, SINGLE, { requiresInclude: abstracts });
+  assert.equal(await requirementOf(review, { profileId }), abstracts);
+  assert.equal(await requirementOf(review, { profileId, requiresInclude: null }), undefined);
+
+  const stage = { body: { name: 'New', profileId } };
+  const { detail } = await review.admin.refused('Refused', 'POST', `${review.path}/stages`, stage);
+  assert.match(detail, /do not all take the same studies/);
+});
+
+test('Maybes alone include no study at full text, also if the profiles were made before their stages', async () => {
+  const review = await Review.ready(daemon);
+  const abstracts = await Screening.add(review, SINGLE, { requiresInclude: undefined });
+  const fullTexts = await Screening.add(review, SINGLE, { requiresInclude: undefined });
+  const [ada, study] = [await review.member('reviewer'), review.studies[0]!];
+  const afterMaybe = async (step: Screening) => {
+    await body(step.decide(ada, study, 'include', { unsure: true }));
+    return (await step.read(review.admin, study)).outcome!.final;
+  };
+  assert.deepEqual([await afterMaybe(abstracts), await afterMaybe(fullTexts)], ['Included', 'Conflict']);
+
+  const path = `/profiles/${fullTexts.profile}`;
+  async function afterEdit(definition: object) {
+    const { version: baseVersion } = await read(review, path);
+    await posted(review.admin, `${review.path}${path}/draft`, { baseVersion, definition });
+    return (await read(review, path)).draft.agreement.unsureIsConflict === true;
+  }
+  assert.equal(await afterEdit({ ...SINGLE, criteria: 'Adults' }), true);
+  assert.equal(await afterEdit({ agreement: { mode: 'single', unsureIsConflict: false } }), false);
+});
+
+test('a project’s first profile follows another screening only once it says what Maybes do', async () => {
+  const review = await Review.create(daemon);
+  const post = (path: string, request: object) => posted(review.admin, `${review.path}/${path}`, request);
+  const { id: profileId } = await post('profiles', { name: 'Full text', definition: SINGLE });
+  const { profile: abstracts } = await Screening.add(review, SINGLE);
+  const stage = { body: { name: 'Full text', profileId } };
+  const { detail } = await review.admin.refused('Refused', 'POST', `${review.path}/stages`, stage);
+  assert.match(detail, /Maybes alone include a study/);
+
+  const definition = { agreement: { mode: 'single', unsureIsConflict: true } };
+  await post(`profiles/${profileId}/draft`, { baseVersion: 1, definition });
+  assert.equal(await requirementOf(review, { profileId }), abstracts);
+});

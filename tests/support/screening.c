@@ -84,7 +84,7 @@ static void set_up(struct run *run) {
         step(run, &evd_command_set_member, 0, 0,
              json_of("{'investigatorId':%s,'roles':['reviewer']}", quote(person(who)).text));
     step(run, &evd_command_add_studies, 0, 0, json_of("{'studies':[{'title':'T'}]}"));
-    step(run, &evd_command_create_profile, 0, 4, json_of("{'name':'P'," DEFINITION "}"));
+    step(run, &evd_command_create_profile, 0, 5, json_of("{'name':'P'," DEFINITION "}"));
     ids->profile = imports_id(&run->last, "id");
     step(run, &evd_command_edit_profile, 0, 5, json_of("{'baseVersion':1," DEFINITION "}"));
     step(run, &evd_command_publish_profile, 0, 8, json_of("{'baseVersion':2}"));

@@ -3,6 +3,7 @@
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/domain/sessions/standing.h"
+#include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
@@ -135,6 +136,11 @@ static const struct evd_form_session *session_at(const struct work *state, size_
     return (const struct evd_form_session *)state->page.records[at];
 }
 
+static bool is_work(const struct evd_work_view *view) {
+    return view->has_draft || view->has_copy || view->needs_updating || view->needs_additions ||
+           view->state.value == EVD_SESSION_SAVED_INCOMPLETE;
+}
+
 static void work_read(struct evd_call *call) {
     struct work *state = EVD_CALL_STATE(call, work);
     struct evd_value *caller = EVD_NEW(evd_call_arena(call), struct evd_value);
@@ -171,9 +177,7 @@ static void work_read(struct evd_call *call) {
             .needs_updating = row->form != NULL && evd_session_needs_updating(session, row->form),
             .needs_additions =
                 row->form != NULL && evd_additions_are_owed(evd_session_lacked_additions(row->form, session))};
-        if (!row->view.has_draft && !row->view.has_copy && !row->view.needs_updating && !row->view.needs_additions &&
-            session->state.value != EVD_SESSION_SAVED_INCOMPLETE)
-            continue;
+        if (!is_work(&row->view)) continue;
         EVD_WANT(call, STUDY, session->study, &row->study);
         shown++;
     }
@@ -212,9 +216,12 @@ static void work_derive(struct evd_call *call) {
             evd_session_is_dormant(state->workflow, state->rows[i].view.form, study, call->caller,
                                    evd_call_arena(call)))
             continue;
-        state->rows[i].view.study = state->rows[i].study->base.id;
-        state->rows[i].view.title = state->rows[i].study->title;
-        view.items.items[view.items.count++] = state->rows[i].view;
+        struct evd_work_view item = state->rows[i].view;
+        item.study = study->base.id;
+        item.title = study->title;
+        item.needs_additions =
+            item.needs_additions && !evd_study_is_held_dropped(state->workflow, item.form, study, evd_call_arena(call));
+        if (is_work(&item)) view.items.items[view.items.count++] = item;
     }
     if (state->page.more) {
         const struct evd_form_session *last = session_at(state, state->page.count - 1);

@@ -4,7 +4,7 @@
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/domain/sessions/standing.h"
-#include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/runtime/walk.h"
 #include "evidenced/workflow/draft_copies.h"
@@ -37,6 +37,12 @@ static bool is_unfinished(const struct evd_form_session *session, const struct e
            (draft != NULL && evd_draft_places(draft->content) > 0) || evd_session_needs_updating(session, form);
 }
 
+static bool owes_additions(struct evd_call *call, const struct evd_workflow *workflow,
+                           const struct evd_form_session *session, const struct evd_study *study) {
+    return evd_additions_are_owed(evd_session_lacked_additions(form_in(workflow, session->form), session)) &&
+           !evd_study_is_held_dropped(workflow, session->form, study, evd_call_arena(call));
+}
+
 static void read_sessions(struct evd_call *call, struct reading *reading, const void *const *records, size_t count) {
     const struct evd_form_session *const *sessions = (const struct evd_form_session *const *)records;
     const struct evd_session_draft *drafts[PAGE] = {0};
@@ -61,8 +67,7 @@ static void read_sessions(struct evd_call *call, struct reading *reading, const 
                                       .study = study->base.id,
                                       .stage = session->route_stage,
                                       .is_unsaved = session->version_seq == 0,
-                                      .owes_additions = evd_additions_are_owed(evd_session_lacked_additions(
-                                          form_in(reading->workflow, session->form), session)),
+                                      .owes_additions = owes_additions(call, reading->workflow, session, study),
                                       .is_completed = session->state.value == EVD_SESSION_COMPLETED});
     }
 }

@@ -46,10 +46,8 @@ struct evd_outcome evd_setup_refuse(struct evd_call *call, const struct evd_setu
 
 evd_uuid evd_setup_write_profile(struct evd_call *call, const struct evd_stage *stage,
                                  const struct evd_profile_definition *given, bool follows_screening) {
-    struct evd_profile_definition *definition = EVD_CHANGE(call, profile_definition, given);
-    definition->agreement = EVD_CHANGE(call, agreement, given->agreement);
-    if (definition->agreement->unsure_is_conflict_presence != EVD_GIVEN)
-        definition->agreement->unsure_is_conflict |= follows_screening;
+    struct evd_profile_definition *definition =
+        evd_profile_with_maybe_rule(given, follows_screening, evd_call_arena(call));
     struct evd_profile profile = {.base.id = evd_made_id("profile", call->ids.project, stage->base.id, 0),
                                   .base.project_id = call->ids.project,
                                   .name = stage->name,

@@ -9,18 +9,34 @@
     .body_limit_bytes = EVD_LIMIT_COMMAND_BODY_BYTES, .request = &evd_type_##request_type,                             \
     .answer = &evd_type_record_receipt
 
+struct creation {
+    size_t earlier_count; /* of the project's profiles; at most 1 */
+};
+
+static void create_read(struct evd_call *call) {
+    const struct evd_profile *const *earlier;
+    evd_reader_fetch(call);
+    evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_profiles, .limit = 1}, &earlier,
+                    &EVD_CALL_STATE(call, creation)->earlier_count);
+}
+
 static struct evd_outcome create_refuse(struct evd_call *call) {
     const struct evd_create_profile_request *request = call->request;
     if (evd_text_is_blank(request->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
     return evd_profile_check(request->definition, evd_call_arena(call));
 }
 
+/* A profile is usually published before it has a stage, so its place in the screening follows from the order. */
 static void create_derive(struct evd_call *call) {
     const struct evd_create_profile_request *request = call->request;
+    const bool is_first = ((const struct creation *)call->state)->earlier_count == 0;
+    struct evd_profile_definition *definition =
+        evd_profile_with_maybe_rule(request->definition, !is_first, evd_call_arena(call));
     struct evd_profile profile = {.base.id = evd_made_id("profile", call->ids.project, call->command_id, 0),
                                   .name = request->name,
-                                  .agreement = request->definition->agreement,
-                                  .draft = request->definition};
+                                  .agreement = definition->agreement,
+                                  .draft = definition,
+                                  .is_taken_as_first = is_first && !evd_profile_states_maybe_rule(request->definition)};
     EVD_INSERT_RECORD(call, profile, &profile);
     evd_receipt_of_record(call, &profile.base);
 }
@@ -28,6 +44,7 @@ static void create_derive(struct evd_call *call) {
 const struct evd_command evd_command_create_profile = {
     PROFILE_COMMAND("CreateProfile", "", create_profile_request),
     .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED),
+    .read = create_read,
     .refuse = create_refuse,
     .derive = create_derive,
 };
@@ -54,7 +71,9 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
 static void edit_derive(struct evd_call *call) {
     const struct evd_edit_profile_request *request = call->request;
     struct evd_profile *profile = EVD_CHANGE(call, profile, call->state);
-    profile->draft = request->definition;
+    const struct evd_agreement *before = profile->draft != NULL ? profile->draft->agreement : profile->agreement;
+    profile->draft = evd_profile_with_maybe_rule(request->definition, before->unsure_is_conflict, evd_call_arena(call));
+    profile->is_taken_as_first &= !evd_profile_states_maybe_rule(request->definition);
     EVD_REPLACE_RECORD(call, profile, profile);
     evd_receipt_of_record(call, &profile->base);
 }

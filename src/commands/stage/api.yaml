@@ -7,7 +7,7 @@ operations:
       Creates a stage with its first settings. Several stages may bind one form and then share the work on it. Binding a published form starts
       a `reevaluation` operation.
 
-      A stage follows the last screening, unless it has `requiresInclude` or a profile that another stage names; `null` takes every study. If the screening
+      Without `requiresInclude`, a stage takes what the other stages of its profile take, or else follows the last screening; `null` takes every study. If those stages differ or the screening
       branches, that member is needed. Screening that is added later does not change the stage. Results omit what the flow excludes in any case.
     request: {name: Extraction, formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, version: 1}

@@ -9,6 +9,7 @@
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/domain/stages/arrival.h"
 #include "evidenced/domain/stages/position.h"
+#include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/list.h"
@@ -117,6 +118,7 @@ static bool sessions_count(struct evd_call *call, const struct evd_stage_rules *
     if (is_hidden(call, rules, study, rules->settings->form)) return false;
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_position_facts facts = evd_position_facts_of(rules->workflow, study, arena);
+    if (evd_form_holds_dropped(rules->workflow, rules->settings->form, &facts, arena)) return false;
     enum evd_position form = evd_position_in_stage_form(rules->workflow, rules, &facts, arena);
     return evd_position_counts(form) ||
            (form == EVD_POSITION_WAITING &&
@@ -130,8 +132,10 @@ static void check_study(struct evd_call *call, struct evd_phase_step *step, cons
     struct evd_position_facts facts = evd_position_facts_of(rules->workflow, study, arena);
     enum evd_position position = evd_position_in_stage(rules->workflow, rules, &facts, arena);
     if (!evd_position_counts(position)) return;
+    const bool is_dropped = evd_form_holds_dropped(rules->workflow, rules->settings->form, &facts, arena);
     for (size_t i = 0; i < summary->claims.count; i++) {
         const struct evd_claim *claim = &summary->claims.items[i];
+        if (is_dropped && claim->kind.value == EVD_SLOT_FORM) continue;
         if (evd_uuid_equal(claim->route_stage, rules->stage->base.id) && !is_hidden(call, rules, study, claim->scope) &&
             !evd_work_is_dormant(rules, study, claim->reviewer, arena))
             block(call, step, EVD_BLOCKER_CLAIM, study->base.id, claim->reviewer);

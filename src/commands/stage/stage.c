@@ -25,7 +25,7 @@ struct settings_change {
     size_t sibling_count;
     const struct evd_definition_guard *guard;
     bool creates_profile;
-    bool lacks_last_screening; /* a new stage would follow it, but the screening branches */
+    bool lacks_last_screening; /* see evd_new_stage_requirement */
     bool clears_unknown_member;
 };
 
@@ -137,10 +137,25 @@ static void require_last_screening(struct evd_call *call, struct settings_change
         !evd_new_stage_requirement(change->workflow, change->settings.profile, &change->settings.requires_include);
 }
 
-static struct evd_outcome branching_refusal(void) {
-    struct evd_outcome refusal = evd_refused(
-        EVD_REASON_ADMISSION, EVD_TEXT("The screening stages are not in one order, so none of them is the last."));
+static struct evd_outcome branching_refusal(const struct settings_change *change) {
+    struct evd_outcome refusal =
+        evd_refused(EVD_REASON_ADMISSION,
+                    evd_workflow_uses_profile(change->workflow, change->settings.profile)
+                        ? EVD_TEXT("The other stages of these criteria do not all take the same studies.")
+                        : EVD_TEXT("The screening stages are not in one order, so none of them is the last."));
     refusal.advice = "Name a profile in `requiresInclude`, or send null to take every study.";
+    return refusal;
+}
+
+/* A new version would make the `profileVersion` that the caller holds stale, so the caller publishes it. */
+static struct evd_outcome refuse_assumed_maybe_rule(const struct settings_change *change) {
+    if (change->profile == NULL || !change->profile->is_taken_as_first || change->required == NULL ||
+        evd_workflow_uses_profile(change->workflow, change->settings.profile))
+        return evd_ok();
+    struct evd_outcome refusal = evd_refused(
+        EVD_REASON_ADMISSION, EVD_TEXT("These criteria were created first, so Maybes alone include a study, as at "
+                                       "title and abstract. This stage would follow another screening."));
+    refusal.advice = "Edit the profile to give `unsureIsConflict`, which is usually true at full text, and publish it.";
     return refusal;
 }
 
@@ -174,9 +189,10 @@ static struct evd_outcome create_refuse(struct evd_call *call) {
     if (evd_text_is_blank(request->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
     if (request->new_profile != NULL && !evd_uuid_is_nil(request->profile))
         return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("Give either new criteria or existing ones, not both."));
-    if (change->lacks_last_screening) return branching_refusal();
+    if (change->lacks_last_screening) return branching_refusal(change);
     struct evd_outcome outcome = evd_setup_refuse_profile(call, request->new_profile);
-    return outcome.code == EVD_OK ? refuse_bindings(call, change) : outcome;
+    if (outcome.code == EVD_OK) outcome = refuse_bindings(call, change);
+    return outcome.code == EVD_OK ? refuse_assumed_maybe_rule(change) : outcome;
 }
 
 /*

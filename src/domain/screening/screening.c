@@ -116,6 +116,18 @@ bool evd_screening_is_unsure(const struct evd_profile_summary *entry, const stru
     return has_maybe;
 }
 
+bool evd_profile_states_maybe_rule(const struct evd_profile_definition *given) {
+    return given->agreement->unsure_is_conflict || given->agreement->unsure_is_conflict_presence == EVD_GIVEN;
+}
+
+struct evd_profile_definition *evd_profile_with_maybe_rule(const struct evd_profile_definition *given, bool is_conflict,
+                                                           struct evd_arena *arena) {
+    struct evd_profile_definition *definition = evd_arena_copy(arena, given, sizeof *given);
+    definition->agreement = evd_arena_copy(arena, given->agreement, sizeof *given->agreement);
+    if (!evd_profile_states_maybe_rule(given)) definition->agreement->unsure_is_conflict = is_conflict;
+    return definition;
+}
+
 static enum evd_screening_result candidate_of(const struct evd_profile_summary *entry,
                                               const struct evd_profile *profile,
                                               const struct evd_screening_outcome *tally) {

@@ -176,6 +176,13 @@ static evd_uuid position_digest(const struct evd_stage_rules *rules) {
     return evd_uuid_derive("position", parts, EVD_COUNT_OF(parts));
 }
 
+static evd_uuid flow_digest(const struct evd_workflow *workflow) {
+    evd_uuid digest = evd_uuid_nil();
+    for (size_t i = 0; i < workflow->count; i++)
+        mix(&digest, evd_made_id("flow", position_digest(&workflow->stages[i]), evd_uuid_nil(), 0));
+    return digest;
+}
+
 static bool share_work(const struct evd_settings_version *a, const struct evd_settings_version *b) {
     return (!evd_uuid_is_nil(a->profile) && evd_uuid_equal(a->profile, b->profile)) ||
            (!evd_uuid_is_nil(a->form) && evd_uuid_equal(a->form, b->form));
@@ -190,6 +197,7 @@ static evd_uuid fingerprint_of(const struct evd_stage_rules *rules) {
         if (is_completed || evd_stage_is_batched(rules))
             mix(&stages, evd_made_id("sibling", position_digest(other), evd_uuid_nil(), is_completed));
     }
+    if (evd_waiting_spares_dropped(rules)) mix(&stages, flow_digest(rules->workflow));
     const struct evd_form *form = rules->form;
     const struct evd_profile *profile = rules->profile;
     if (form != NULL && form->capacity->imported_suffices)
@@ -253,15 +261,17 @@ static struct evd_reviewer_totals *reviewer_row(struct evd_stage_totals *totals,
 }
 
 struct fact_lists {
-    evd_uuid included[EVD_LIMIT_SUMMARY_FORMS], started[2 * EVD_LIMIT_SUMMARY_FORMS];
+    evd_uuid included[EVD_LIMIT_SUMMARY_FORMS], excluded[EVD_LIMIT_SUMMARY_FORMS];
+    evd_uuid started[2 * EVD_LIMIT_SUMMARY_FORMS];
     evd_uuid opened[EVD_LIMIT_BOUND_STAGES + EVD_LIMIT_SUMMARY_MEMBERS];
 };
 
-/* Excluded and waiting are not told apart. The result points into `lists`. */
+/* The result points into `lists`. */
 static struct evd_position_facts facts_of(const struct evd_progress_entry *entry, struct fact_lists *lists) {
     struct evd_position_facts facts = {.is_not_retrieved = entry->is_not_retrieved,
                                        .is_linked = entry->is_linked,
                                        .included_by.items = &lists->included[0],
+                                       .excluded_by.items = &lists->excluded[0],
                                        .voted_under.items = &lists->started[0],
                                        .opened_in.items = &lists->opened[0],
                                        .added_at = entry->added_at};
@@ -271,6 +281,9 @@ static struct evd_position_facts facts_of(const struct evd_progress_entry *entry
             lists->started[facts.voted_under.count++] = fact->scope; /* forms too, which match no profile */
         if (evd_uuid_is_nil(fact->reviewer) && fact->state.value == EVD_COUNTED_INCLUDED)
             lists->included[facts.included_by.count++] = fact->scope;
+        if (evd_uuid_is_nil(fact->reviewer) && fact->state.value == EVD_COUNTED_EXCLUDED &&
+            facts.excluded_by.count < EVD_LIMIT_SUMMARY_FORMS)
+            lists->excluded[facts.excluded_by.count++] = fact->scope;
     }
     for (size_t i = 0; i < entry->open_in.count && i < EVD_LIMIT_BOUND_STAGES; i++)
         lists->opened[facts.opened_in.count++] = entry->open_in.items[i];

@@ -3,6 +3,8 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/records/list.h"
 
+#include <assert.h>
+
 /* The order. */
 
 /* Appends the profile whose stages require `previous` (nil: nothing), if any. False when there are several. */
@@ -37,18 +39,36 @@ evd_uuid evd_screening_sequence_last(const struct evd_screening_sequence *order)
     return order->count == 0 ? evd_uuid_nil() : order->profiles[order->count - 1];
 }
 
-static bool names_profile(const struct evd_workflow *workflow, evd_uuid profile) {
-    for (size_t i = 0; i < workflow->count; i++) {
-        const struct evd_settings_version *settings = workflow->stages[i].settings;
-        if (evd_uuid_equal(settings->profile, profile) || evd_uuid_equal(settings->requires_include, profile))
-            return true;
-    }
+bool evd_workflow_uses_profile(const struct evd_workflow *workflow, evd_uuid profile) {
+    for (size_t i = 0; i < workflow->count && !evd_uuid_is_nil(profile); i++)
+        if (evd_uuid_equal(workflow->stages[i].settings->profile, profile)) return true;
     return false;
 }
 
+static bool is_required(const struct evd_workflow *workflow, evd_uuid profile) {
+    for (size_t i = 0; i < workflow->count; i++)
+        if (evd_uuid_equal(workflow->stages[i].settings->requires_include, profile)) return true;
+    return false;
+}
+
+/* What all stages of a profile require. False if they differ. */
+static bool find_shared_requirement(const struct evd_workflow *workflow, evd_uuid profile, evd_uuid *ret_required) {
+    const evd_uuid *shared = NULL;
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_settings_version *settings = workflow->stages[i].settings;
+        if (!evd_uuid_equal(settings->profile, profile)) continue;
+        if (shared != NULL && !evd_uuid_equal(*shared, settings->requires_include)) return false;
+        shared = &settings->requires_include;
+    }
+    assert(shared != NULL);
+    *ret_required = *shared;
+    return true;
+}
+
 bool evd_new_stage_requirement(const struct evd_workflow *workflow, evd_uuid profile, evd_uuid *ret_required) {
+    if (evd_workflow_uses_profile(workflow, profile)) return find_shared_requirement(workflow, profile, ret_required);
     struct evd_screening_sequence order = {0};
-    const bool is_new_step = evd_uuid_is_nil(profile) || !names_profile(workflow, profile);
+    const bool is_new_step = evd_uuid_is_nil(profile) || !is_required(workflow, profile);
     if (is_new_step && !evd_screening_sequence_init(&order, workflow, evd_uuid_nil(), evd_uuid_nil())) return false;
     *ret_required = evd_screening_sequence_last(&order);
     return true;
@@ -140,6 +160,18 @@ enum evd_position evd_position_in_results(const struct evd_workflow *workflow, e
     const enum evd_position stop = evd_screening_sequence_follow(&order, workflow, facts, facts, arena).position;
     if (stop == EVD_POSITION_EXCLUDED || stop == EVD_POSITION_SET_ASIDE) return EVD_POSITION_EXCLUDED;
     return stop == EVD_POSITION_NOT_RETRIEVED ? stop : held;
+}
+
+bool evd_form_holds_dropped(const struct evd_workflow *workflow, evd_uuid form, const struct evd_position_facts *facts,
+                            struct evd_arena *arena) {
+    return !evd_uuid_is_nil(form) && evd_position_counts(evd_position_for_form(workflow, form, facts, arena)) &&
+           !evd_position_counts(evd_position_in_results(workflow, form, facts, arena));
+}
+
+bool evd_study_is_held_dropped(const struct evd_workflow *workflow, evd_uuid form, const struct evd_study *study,
+                               struct evd_arena *arena) {
+    const struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
+    return evd_form_holds_dropped(workflow, form, &facts, arena);
 }
 
 bool evd_workflow_bypasses_screening(const struct evd_workflow *workflow) {

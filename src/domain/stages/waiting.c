@@ -1,5 +1,6 @@
 #include "evidenced/domain/stages/waiting.h"
 #include "evidenced/domain/stages/admission.h"
+#include "evidenced/domain/stages/screening_sequence.h"
 
 #include "evidenced/records/list.h"
 
@@ -47,6 +48,14 @@ static bool is_in(const struct evd_progress_fact *fact, enum evd_progress_state 
     return fact != NULL && fact->state.value == (int)state;
 }
 
+bool evd_waiting_spares_dropped(const struct evd_stage_rules *rules) {
+    if (rules->form == NULL || rules->form->published_seq < 2) return false;
+    for (size_t i = 0; i < rules->workflow->count; i++)
+        if (rules->workflow->stages[i].stage->omits_excluded_since != 0)
+            return evd_workflow_bypasses_screening(rules->workflow);
+    return false;
+}
+
 struct evd_waiting_study evd_waiting_study_of(const struct evd_stage_rules *rules,
                                               const struct evd_progress_entry *entry,
                                               const struct evd_position_facts *facts, struct evd_arena *arena) {
@@ -62,6 +71,9 @@ struct evd_waiting_study evd_waiting_study_of(const struct evd_stage_rules *rule
         study.incomplete_sessions += is_in(fact, EVD_COUNTED_STARTED);
         study.awaits_additions |= fact->owes_additions;
     }
+    study.asks_additions =
+        study.awaits_additions && !(evd_waiting_spares_dropped(rules) &&
+                                    evd_form_holds_dropped(rules->workflow, rules->settings->form, facts, arena));
     return study;
 }
 
@@ -88,7 +100,7 @@ static enum part form_part(const struct evd_waiting_study *study) {
     const struct evd_progress_fact *fact = study->form.fact;
     if (fact == NULL) return OUTSIDE;
     if (study->incomplete_sessions > 0 || !evd_uuid_is_nil(fact->requested)) return UNSETTLED;
-    if (study->awaits_additions && is_in(fact, EVD_COUNTED_DONE)) return NOT_DUE;
+    if (study->asks_additions && is_in(fact, EVD_COUNTED_DONE)) return NOT_DUE;
     return part_by_batch(&study->form, is_in(fact, EVD_COUNTED_DONE));
 }
 
@@ -126,7 +138,7 @@ void evd_waiting_count(const struct evd_waiting_study *study, int64_t sign, stru
     count_step(totals->votes, screening, study->screening.is_frozen, sign);
     totals->votes->open += sign * (screening == UNSETTLED && takes_vote(study));
     count_step(totals->forms, form, study->form.is_frozen, sign);
-    totals->forms->additions += sign * (form != OUTSIDE && study->awaits_additions && !study->form.is_frozen);
+    totals->forms->additions += sign * (form != OUTSIDE && study->asks_additions && !study->form.is_frozen);
     count_step(totals->tasks, task_part(study), study->form.is_frozen, sign);
     totals->retrieved += sign * study->entry->is_retrieved;
     totals->need_text += sign * (!study->entry->is_retrieved && (waits(screening) || waits(form)));
@@ -170,7 +182,7 @@ static void add_form(const struct evd_waiting_study *study, evd_uuid person, str
     bool has_slot = study->sessions < (form->capacity->cap == 0 ? form->capacity->target : form->capacity->cap);
     own->unfinished = is_requested || is_in(session, EVD_COUNTED_STARTED) ||
                       (is_below_target && is_in(session, EVD_COUNTED_OUTDATED));
-    own->additions = session != NULL && session->owes_additions && !own->unfinished;
+    own->additions = study->asks_additions && session != NULL && session->owes_additions && !own->unfinished;
     own->forms = is_below_target && has_slot && session == NULL && !is_requested && may_begin(study, person);
     own->comparisons = task_part(study) == OPEN &&
                        (evd_uuid_is_nil(fact->assignee) || evd_uuid_equal(fact->assignee, person)) &&

@@ -24,11 +24,15 @@ bool evd_screening_sequence_init(struct evd_screening_sequence *order, const str
 /** Nil for a review without screening. */
 evd_uuid evd_screening_sequence_last(const struct evd_screening_sequence *order);
 
+/** Does a stage screen under this profile? False for nil. */
+bool evd_workflow_uses_profile(const struct evd_workflow *workflow, evd_uuid profile);
+
 /**
- * The profile that a new stage requires if its request does not say: the last screening. Nil if there is none, or if
- * another stage already uses or requires `profile`, which is the new stage's own (nil: none yet).
+ * The profile that a new stage requires if its request does not say. `profile` is its own (nil: none yet). If other
+ * stages use that, it requires what they do. Otherwise it requires the last screening; nil if there is none, or if
+ * another stage requires `profile`.
  *
- * Returns false if it would follow the last screening, but the screening branches.
+ * Returns false if those other stages differ, or if it would follow the last screening, but the screening branches.
  */
 bool evd_new_stage_requirement(const struct evd_workflow *workflow, evd_uuid profile, evd_uuid *ret_required);
 
@@ -58,6 +62,17 @@ struct evd_screening_stop evd_screening_sequence_follow(const struct evd_screeni
  */
 enum evd_position evd_position_in_results(const struct evd_workflow *workflow, evd_uuid form,
                                           const struct evd_position_facts *facts, struct evd_arena *arena);
+
+/**
+ * Does a stage of the form hold the study although the flow has dropped it? Reviewers may still work on it, but nobody
+ * is asked for additions to it, and it blocks no completion.
+ */
+bool evd_form_holds_dropped(const struct evd_workflow *workflow, evd_uuid form, const struct evd_position_facts *facts,
+                            struct evd_arena *arena);
+
+/** The same for a stored study. */
+bool evd_study_is_held_dropped(const struct evd_workflow *workflow, evd_uuid form, const struct evd_study *study,
+                               struct evd_arena *arena);
 
 /** Can a form's stage hold a study that evd_position_in_results leaves out? */
 bool evd_workflow_bypasses_screening(const struct evd_workflow *workflow);

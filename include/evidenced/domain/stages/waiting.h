@@ -22,7 +22,14 @@ struct evd_waiting_study {
     struct evd_slot_standing screening, form;
     int64_t sessions, incomplete_sessions;
     bool awaits_additions;
+    bool asks_additions; /* it awaits them, and the flow has not dropped it */
 };
+
+/**
+ * Do the stage's totals leave out additions to studies that the flow has dropped? They then depend on all screening.
+ * Not until a stage has `omits_excluded_since`, because the previous release may share the totals before that.
+ */
+bool evd_waiting_spares_dropped(const struct evd_stage_rules *rules);
 
 /** The entry's fact about a reviewer, or NULL. With a nil reviewer, that about the study, which always has one. */
 const struct evd_progress_fact *evd_progress_fact_find(const struct evd_progress_entry *entry, evd_uuid scope,
