@@ -1,5 +1,5 @@
 /* The effects at critical risk of bias. Any form may hold the judgement, so all are read before the first row. */
-#include "evidenced/synthesis/domain/analysis/critical_effects.h"
+#include "evidenced/synthesis/domain/selection/critical_effects.h"
 #include "synthesis/reports/reader/parts.h"
 
 struct critical_search {

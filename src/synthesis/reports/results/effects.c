@@ -3,7 +3,7 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/records/list.h"
-#include "evidenced/synthesis/domain/analysis/critical_effects.h"
+#include "evidenced/synthesis/domain/selection/critical_effects.h"
 
 static void write_subject(struct evd_sheet_writer *writer, const struct evd_result_subject *subject) {
     evd_sheet_text(writer, subject->outcome);

@@ -1,4 +1,4 @@
-#include "evidenced/synthesis/domain/analysis/critical_effects.h"
+#include "evidenced/synthesis/domain/selection/critical_effects.h"
 
 #include "evidenced/records/keys.h"
 #include "synthesis/domain/analysis/risk.h"

@@ -1,6 +1,6 @@
 /* Which rows of the effect table a new analysis leaves out for their critical risk of bias. Pure. */
-#ifndef EVIDENCED_SYNTHESIS_DOMAIN_ANALYSIS_CRITICAL_EFFECTS_H
-#define EVIDENCED_SYNTHESIS_DOMAIN_ANALYSIS_CRITICAL_EFFECTS_H
+#ifndef EVIDENCED_SYNTHESIS_DOMAIN_SELECTION_CRITICAL_EFFECTS_H
+#define EVIDENCED_SYNTHESIS_DOMAIN_SELECTION_CRITICAL_EFFECTS_H
 
 #include "evidenced/synthesis/domain/analysis/form_data.h"
 
