@@ -8255,7 +8255,7 @@ paths:
         Creates a stage with its first settings. Several stages may bind one form and then share the work on it. Binding a published form starts
         a `reevaluation` operation.
 
-        A stage follows the last screening, unless it has `requiresInclude` or a profile that another stage names; `null` takes every study. If the screening
+        Without `requiresInclude`, a stage takes what the other stages of its profile take, or else follows the last screening; `null` takes every study. If those stages differ or the screening
         branches, that member is needed. Screening that is added later does not change the stage. Results omit what the flow excludes in any case.
 
         Needs the role `admin`. The body has at most 1 MiB.
@@ -13480,8 +13480,8 @@ paths:
         - name: findDuplicates
           in: query
           description: True unless given. The import waits for a running duplicate search, and starts one with its last batch,
-            which `duplicateSearchId` names. A dry run starts none. With false, its studies are a finding until a search
-            covers them.
+            which `duplicateSearchId` names. That merges only this import's records, and queues pairs of older ones. A
+            dry run starts none. With false, its studies are a finding until a search covers them.
           schema:
             type: boolean
             default: false
@@ -14598,7 +14598,7 @@ paths:
         | Question | Cell |
         |---|---|
         | boolean | yes, true, 1; no, false, 0 |
-        | integer, decimal | A decimal `1,500` or an integer `1.500` is refused, unless the file's other decimals all have commas |
+        | integer, decimal | A decimal `1,500` or an integer `1.500` is refused, unless the file's other decimals all have commas. A number such as -99 that is unlike the rest of its column is an `openQuestion` |
         | date | `2026-03-01`, `1.3.2026`, `25/3/2026`, `25 March 2026` or an XLSX date. `1/3/2026` and two-digit years are refused |
         | choice, multichoice, reference | Option ids or labels, or instances' names, separated by `;` |
         | unit | The instance's name. Each instance has its own row, with the answers that belong to it |
@@ -38228,8 +38228,9 @@ components:
           description: Exclusions that give different reasons are a Conflict.
         unsureIsConflict:
           type: boolean
-          description: An inclusion whose Includes are all `unsure` is a Conflict. True by default for a profile that is created
-            with a stage which follows another screening.
+          description: An inclusion whose Includes are all `unsure` is a Conflict. By default true for a stage's own profile if
+            the stage follows another screening, and in CreateProfile for any profile but the project's first. An edit
+            that omits it keeps it.
     AgreementCell:
       type: object
       description: A cell of a contingency table.
@@ -38284,8 +38285,9 @@ components:
           type:
             - boolean
             - "null"
-          description: An inclusion whose Includes are all `unsure` is a Conflict. True by default for a profile that is created
-            with a stage which follows another screening.
+          description: An inclusion whose Includes are all `unsure` is a Conflict. By default true for a stage's own profile if
+            the stage follows another screening, and in CreateProfile for any profile but the project's first. An edit
+            that omits it keeps it.
       additionalProperties: false
     AgreementMode:
       type: string
@@ -47221,6 +47223,9 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: The journal's name.
+        studyRetracted:
+          type: boolean
+          description: The study is now marked as retracted.
         reviewerId:
           type: string
           format: uuid
@@ -49797,6 +49802,9 @@ components:
           items:
             $ref: "#/components/schemas/GoldAnswer"
           description: All accepted answers.
+        withdrawn:
+          type: boolean
+          description: Every extraction behind it was withdrawn, so it is in no result or export, and has no `state`.
         soughtFormVersion:
           type: integer
           format: int64
@@ -63437,7 +63445,8 @@ components:
           description: The full list of roles. An empty list removes the member.
         base:
           $ref: "#/components/schemas/MemberBaseOrNull"
-          description: If given, the request fails with `StaleBase` when the membership has changed since.
+          description: If given, the request fails with `StaleBase` when the membership has changed since. Without it, so does one
+            that would bring back a removed member.
       additionalProperties: false
     SetNameRequest:
       type: object

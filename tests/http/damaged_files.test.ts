@@ -225,7 +225,7 @@ for (const { method, operation } of fileRoutes) {
       const [header, ...rows] = Buffer.from(table).toString().trim().split(/\r?\n/);
       const file = Buffer.from([`${header},Remark`, ...rows.map((row) => `${row},Dvo\xf8\xe1k`)].join('\n'), 'latin1');
       const { status, json: problem } = await send(file);
-      assert.deepEqual([status, problem.outcome, problem.errors[0].code], [400, 'ValidationFailed', 'invalidUtf8']);
+      assert.deepEqual([status, problem.outcome, problem.errors[0].code], [409, 'ValidationFailed', 'invalidUtf8']);
       const [western, central] = problem.errors[0].encodings;
       assert.match(western.lines[0], /Dvoøák$/);
       assert.match(central.lines[0], /Dvořák$/);
