@@ -282,6 +282,7 @@ members:
   publishedVersion: The newest published version, counted from 1; null before the first.
   publishedVersionId: That version's id; null before the first.
   quotes: Passages of the full text that support the answer or exclusion.
+  marks: What programs need to know about the answer. Its note is only for people.
   versionIds: The ids of the published versions, version 1 first. Left out in lists.
   qualifying: Completed sessions that count towards the target.
   question: The question's id.
@@ -772,6 +773,7 @@ schemas:
           value: {$ref: "#/components/schemas/AnswerValue"}
           notes: {type: string, description: The answer's note.}
           quotes: {type: array, description: The answer's quotes., items: {$ref: "#/components/schemas/Quote"}}
+          marks: {$ref: "#/components/schemas/AnswerMarks"}
       current:
         type: [object, "null"]
         description: The current answer, or null.
@@ -781,6 +783,7 @@ schemas:
           value: {$ref: "#/components/schemas/AnswerValue"}
           notes: {type: string, description: The answer's note.}
           quotes: {type: array, description: The answer's quotes., items: {$ref: "#/components/schemas/Quote"}}
+          marks: {$ref: "#/components/schemas/AnswerMarks"}
   EncodingSample:
     type: object
     description: Some of a file's lines, as they read in one encoding.

@@ -82,7 +82,7 @@ static bool follows_from_inputs(struct gold_records *found, struct evd_arena *ar
         if (pin == NULL) return false;
         has_figures |= evd_quotes_have_figure(answer->quotes);
         const struct evd_annotation_revision *revision = found->answers.revisions[pin - pins.items];
-        struct evd_sha256 digest = evd_revision_digest(answer->value, answer->notes, answer->quotes);
+        struct evd_sha256 digest = evd_revision_digest(answer->value, answer->notes, answer->quotes, answer->marks);
         if (revision->origin.value != (int)gold.origins[i] ||
             memcmp(revision->digest.bytes, digest.bytes, sizeof digest.bytes) != 0)
             return false;

@@ -214,7 +214,7 @@ static void judge_order(struct evd_call *call, struct evd_verification *verifica
 /* Its answers. */
 
 static struct evd_sha256 digest_of(const struct evd_annotation_revision *revision) {
-    return evd_revision_digest(&revision->value, revision->notes, EVD_QUOTES(revision->quotes));
+    return evd_revision_digest(&revision->value, revision->notes, EVD_QUOTES(revision->quotes), revision->marks);
 }
 
 static bool has_own_digest(const struct evd_annotation_revision *revision) {

@@ -1,6 +1,7 @@
 #include "evidenced/workflow/answers.h"
 
 #include "evidenced/domain/forms/answer.h"
+#include "evidenced/migrations/readers/old_notes.h"
 #include "evidenced/workflow/revisions.h"
 
 static bool want_revisions(struct evd_call *call, struct evd_revision_reads *reads, struct evd_answers *answers) {
@@ -53,7 +54,8 @@ void evd_answers_read_current(struct evd_call *call, struct evd_answers *answers
 
 bool evd_revision_is_whole(const struct evd_annotation_revision *revision) {
     if (revision == NULL) return false;
-    struct evd_sha256 digest = evd_revision_digest(&revision->value, revision->notes, EVD_QUOTES(revision->quotes));
+    struct evd_sha256 digest =
+        evd_revision_digest(&revision->value, revision->notes, EVD_QUOTES(revision->quotes), revision->marks);
     struct evd_text computed = {(const char *)digest.bytes, sizeof digest.bytes};
     return evd_text_equal(revision->digest, computed);
 }
@@ -71,25 +73,27 @@ bool evd_answers_are_whole(const struct evd_answers *answers) {
 struct evd_answer_revision_view *evd_revision_show(struct evd_call *call,
                                                    const struct evd_annotation_revision *revision) {
     struct evd_answer_revision_view *view = EVD_NEW(evd_call_arena(call), struct evd_answer_revision_view);
-    *view = (struct evd_answer_revision_view){.revision = revision->base.id,
-                                              .value = revision->value,
-                                              .notes = revision->notes,
-                                              .quotes = EVD_QUOTES_INIT(revision->quotes)};
+    *view = (struct evd_answer_revision_view){
+        .revision = revision->base.id, .value = revision->value, .quotes = EVD_QUOTES_INIT(revision->quotes)};
+    EVD_REMARKS_SHOW(view, revision, evd_call_arena(call));
+    return view;
+}
+
+struct evd_answer_view evd_answer_show(struct evd_call *call, const struct evd_annotation_revision *revision) {
+    struct evd_answer_view view = {.question = revision->question,
+                                   .path = {revision->path.items, revision->path.count},
+                                   .value = revision->value,
+                                   .quotes = EVD_QUOTES_INIT(revision->quotes),
+                                   .revision = revision->base.id,
+                                   .copied_from = revision->copied_from};
+    EVD_REMARKS_SHOW(&view, revision, evd_call_arena(call));
     return view;
 }
 
 struct evd_answer_view *evd_answers_show(struct evd_call *call, const struct evd_answers *answers) {
     struct evd_answer_view *views = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_answer_view, answers->pins.count);
     for (size_t i = 0; i < answers->pins.count; i++) {
-        const struct evd_annotation_revision *revision = answers->revisions[i];
-        views[i] = (struct evd_answer_view){.question = revision->question,
-                                            .value = revision->value,
-                                            .notes = revision->notes,
-                                            .quotes = EVD_QUOTES_INIT(revision->quotes),
-                                            .revision = revision->base.id};
-        views[i].copied_from = revision->copied_from;
-        views[i].path.items = revision->path.items;
-        views[i].path.count = revision->path.count;
+        views[i] = evd_answer_show(call, answers->revisions[i]);
         if (answers->heads == NULL || !has_moved(answers, i)) continue;
         views[i].outdated = true;
         if (has_current(answers, i)) views[i].current = evd_revision_show(call, answers->current[i]);

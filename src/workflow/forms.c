@@ -1,6 +1,8 @@
 #include "evidenced/workflow/forms.h"
 
+#include "evidenced/domain/forms/arm_size.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
 #include "evidenced/workflow/outcomes.h"
@@ -32,10 +34,21 @@ struct evd_outcome evd_form_refuse(struct evd_call *call, const struct evd_capac
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     evd_errors_init(errors, evd_call_arena(call));
     evd_definition_check(questions, count, errors);
+    if (errors->total == 0 && evd_questions_ask_arm_size(questions, count))
+        return evd_call_require_level(call, EVD_LEVEL_SAFE_DEFAULTS);
     return evd_errors_outcome(errors);
 }
 
+struct evd_form_draft *evd_form_draft_complete(struct evd_call *call, const struct evd_form_draft *draft) {
+    struct evd_form_draft *whole = evd_arena_copy(evd_call_arena(call), draft, sizeof *draft);
+    if (evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS)
+        whole->questions.items =
+            evd_questions_add_arm_sizes(whole->questions.items, &whole->questions.count, evd_call_arena(call));
+    return whole;
+}
+
 struct evd_form_version evd_form_version_of(struct evd_call *call, const struct evd_form_draft *draft, int64_t seq) {
+    draft = evd_form_draft_complete(call, draft);
     struct evd_sha256 *digest = EVD_NEW(evd_call_arena(call), struct evd_sha256);
     *digest = evd_definition_digest(draft->questions.items, draft->questions.count, evd_call_arena(call));
     return (struct evd_form_version){.base.id = evd_form_version_id(call->ids.project, draft->form, seq),

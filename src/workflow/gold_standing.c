@@ -1,6 +1,7 @@
 #include "evidenced/workflow/gold_standing.h"
 
 #include "evidenced/domain/stages/summary.h"
+#include "evidenced/migrations/readers/old_notes.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/result_cache.h"
@@ -140,6 +141,7 @@ static bool compare_later(struct evd_call *call, struct evd_gold_cut cut, const 
     final.coverage.sought_seq =
         evd_gold_sought_seq(gold, evd_gold_inputs_read(call, gold), cut.history, evd_call_arena(call));
     later.definition = cut.definition;
+    evd_old_candidates_read(&later, cut.definition, evd_call_arena(call));
     evd_comparison_versions_read(call, &later, &final, 1);
     evd_comparison_versions_read(call, &later, compared.candidates, compared.candidate_count);
     evd_comparison_versions_read(call, &later, later.candidates, later.candidate_count);

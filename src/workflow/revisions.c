@@ -1,6 +1,7 @@
 #include "evidenced/workflow/revisions.h"
 
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/forms/marks.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/peek.h"
@@ -159,8 +160,8 @@ static size_t size_of(const struct evd_annotation_revision *revision, struct evd
         evd_arena_rewind(arena, mark);
         return encoded_bytes > REVISION_BYTES ? encoded_bytes : REVISION_BYTES;
     }
-    size_t size_bytes =
-        REVISION_BYTES + revision->question.size_bytes + value->text.size_bytes + revision->notes.size_bytes;
+    size_t size_bytes = REVISION_BYTES + revision->question.size_bytes + value->text.size_bytes +
+                        revision->notes.size_bytes + evd_marks_size_bytes(revision->marks);
     for (size_t i = 0; i < revision->path.count; i++)
         size_bytes +=
             PATH_STEP_BYTES + revision->path.items[i].question.size_bytes + revision->path.items[i].element.size_bytes;

@@ -5,6 +5,7 @@
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/migrations/readers/old_notes.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/writes.h"
@@ -238,7 +239,8 @@ static struct evd_outcome read_candidates(struct evd_call *call, struct evd_uuid
                                    .form_version_seq = versions[i]->form_version_seq,
                                    .coverage = evd_coverage_of(versions[i]),
                                    .revisions = answers[i].revisions,
-                                   .count = answers[i].pins.count};
+                                   .count = answers[i].pins.count,
+                                   .has_arm_sizes = versions[i]->has_arm_sizes};
     }
     return evd_ok();
 }
@@ -273,6 +275,7 @@ void evd_comparison_versions_read(struct evd_call *call, struct evd_comparison *
 void evd_comparison_define(struct evd_call *call, struct evd_comparison *comparison,
                            const struct evd_definition *definition) {
     comparison->definition = definition;
+    evd_old_candidates_read(comparison, definition, evd_call_arena(call));
     comparison->versions = (struct evd_form_versions){0};
     if (comparison->by_duty || evd_comparison_has_partial_load(comparison))
         evd_comparison_versions_read(call, comparison, comparison->candidates, comparison->candidate_count);

@@ -4,8 +4,9 @@ import { webcrypto } from 'node:crypto';
 import { test } from 'node:test';
 import { armResults, outcomesAcross } from '../../web/src/components/answers/outcomes/by-arm.js';
 import { outcomesOf } from '../../web/src/components/answers/outcomes/by-outcome.js';
-import { armSize, armSizeEdits, hasArmSizes } from '../../web/src/components/answers/table/arm-size.js';
 import { editsFor, readCell, type Row } from '../../web/src/components/answers/table/cells.js';
+import { additionsBetween, hasAdditions } from '../../web/src/rules/additions.js';
+import { choose, finalAnswersWithCopies, openKeys } from '../../web/src/rules/resolution.js';
 import { FormTree, keyOf, type Answer, type Edit, type Question, type Value } from '../../web/src/rules/tree.js';
 
 globalThis.crypto ??= webcrypto as Crypto; // Node 18 lacks the global
@@ -19,6 +20,7 @@ const numbersIn = (unit: string) => [
 ];
 const step = (question: string) => ({ question, element: `a ${question}` });
 const ARM: Answer = { question: 'arm', path: [step('arm')], value: 'Drug' };
+const SIZE = ask('size', 'integer', 'armSize', 'arm');
 const QUOTES = [{ sha256: 'paper', page: 1, text: 'n = 40' }];
 const needsAttention = () => false;
 
@@ -26,6 +28,7 @@ const LAYOUTS = {
   'that nests outcome, time and row': {
     questions: [
       ask('arm', 'unit', 'arm'),
+      SIZE,
       ask('outcome', 'unit', 'outcome'),
       ask('time', 'unit', 'time', 'outcome'),
       ask('row', 'unit', undefined, 'time'),
@@ -44,7 +47,7 @@ const LAYOUTS = {
       })[0]!.times[0]!.rows,
   },
   'with results inside the arms': {
-    questions: [ask('arm', 'unit', 'arm'), ask('outcome', 'unit', 'outcome', 'arm'), ...numbersIn('outcome')],
+    questions: [ask('arm', 'unit', 'arm'), SIZE, ask('outcome', 'unit', 'outcome', 'arm'), ...numbersIn('outcome')],
     answers: [{ question: 'outcome', path: [step('arm'), step('outcome')], value: 'Pain' }],
     rowsOf: (tree: FormTree): Row[] =>
       outcomesAcross(tree, armResults(tree.roots[0]!, tree.questions.get('outcome')!), {
@@ -62,7 +65,10 @@ function open({ questions, answers, rowsOf }: (typeof LAYOUTS)[keyof typeof LAYO
   }
   const nodeOf = (row: Row, id: string) => row.nodes.find(({ question }) => question.id === id)!;
   return {
-    setArm: (value?: Value) => apply(armSizeEdits(tree, ARM, value, QUOTES)),
+    setArm(value?: Value) {
+      const row = { key: '', label: '', instance: ARM, nodes: tree.roots[0]!.elements[0]!.children };
+      apply(editsFor(tree, row, [{ node: nodeOf(row, 'size'), value, quotes: QUOTES }]));
+    },
     type(id: string, value?: Value, index = 0) {
       const row = rowsOf(tree)[index]!;
       apply(editsFor(tree, row, [{ node: nodeOf(row, id), value }]));
@@ -81,6 +87,7 @@ for (const [name, layout] of Object.entries(LAYOUTS)) {
     assert.equal(form.size().value, undefined);
     form.type('mean', '1.5');
     assert.deepEqual([form.size().value, form.size().answer!.quotes], [40, QUOTES]);
+    assert.deepEqual([form.size().answer!.marks, form.size().answer!.notes], [{ fromArm: true }, undefined]);
     form.setArm(41);
     assert.equal(form.size().value, 41);
     form.setArm('4x');
@@ -112,17 +119,33 @@ test('a subgroup takes no n from its arm', () => {
   assert.equal(form.size(1).value, undefined);
 });
 
-test('setting an arm’s n keeps the note and the quotes that the arm had', () => {
-  const arm = { ...ARM, notes: 'n = 40\nOral\nn = 41', quotes: QUOTES };
-  const tree = new FormTree(LAYOUTS['with results inside the arms'].questions, [arm]);
-  assert.deepEqual(armSizeEdits(tree, arm, 40, undefined, null), [{ ...arm, notes: 'n = 40\nOral' }]);
+test('in a comparison, copies that differ need no choice, and show the n that is chosen for their arm', () => {
+  const { questions, answers } = LAYOUTS['with results inside the arms'];
+  const agreed = [ARM, ...answers].map(({ value, ...place }) => ({
+    ...place,
+    agreed: true,
+    values: [{ candidate: 'A', value }],
+  }));
+  const valuesWith = (more: object) => [300, 285].map((value, at) => ({ candidate: 'AB'[at]!, value, ...more }));
+  const size = { question: 'size', path: ARM.path!, agreed: false, values: valuesWith({}) };
+  const copy = {
+    ...size,
+    question: 'n',
+    path: answers[0]!.path,
+    followsArm: true,
+    values: valuesWith({ marks: { fromArm: true } }),
+  };
+  const rows = [...agreed, size, copy] as Parameters<typeof openKeys>[0];
+  const shown = (value?: number) =>
+    finalAnswersWithCopies(questions, rows, choose({ answers: [] }, size, value)).find(
+      ({ question }) => question === 'n',
+    )?.value;
+  assert.deepEqual([...openKeys(rows, { answers: [] })], [keyOf(size)]);
+  assert.deepEqual([shown(285), shown(290), shown()], [285, 290, undefined]);
 });
 
-test('an arm has no n while its reviewers differ, or if the form asks for one itself', () => {
-  const { questions } = LAYOUTS['with results inside the arms'];
-  const sizeWith = (notes: string) => armSize(new FormTree(questions, [{ ...ARM, notes }]), ARM)?.value;
-  assert.equal(sizeWith('n = 40\nOral\nn = 40'), 40);
-  assert.equal(sizeWith('n = 40\nn = 41'), undefined);
-  const own = new FormTree([...questions, ask('size', 'integer', 'participants', 'arm')], []);
-  assert.equal(hasArmSizes(own, questions[0]!), false);
+test('an arm’s n is no addition to a form, unless it is required', () => {
+  const before = [ask('arm', 'unit', 'arm')];
+  assert.equal(hasAdditions(additionsBetween(before, [...before, SIZE])), false);
+  assert.equal(hasAdditions(additionsBetween(before, [...before, { ...SIZE, required: true }])), true);
 });

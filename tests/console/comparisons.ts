@@ -2,7 +2,6 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { COPY_NOTE } from '../../web/src/components/answers/table/arm-size.js';
 import { OUTCOMES } from './templates.js';
 import type { Caller, Schemas } from '../http/support/caller.js';
 import { upload } from '../http/support/full_texts.js';
@@ -45,7 +44,12 @@ const QUESTIONS: Schemas['QuestionInput'][] = [
 ];
 
 function answersOf({ arm, n, isArmSize, events, study }: Extracted) {
-  const arms = [arm, 'Usual care'].map((name, at) => ({ $id: randomUUID(), arm: name, control: at === 1 }));
+  const arms = [arm, 'Usual care'].map((name, at) => ({
+    $id: randomUUID(),
+    arm: name,
+    control: at === 1,
+    ...(isArmSize && at === 0 && { 'arm.n': n }),
+  }));
   const time = (name: string, numbers: Tree[]) => ({
     time: name,
     result: { instances: numbers.map((row, at) => ({ result: 'Result', resultArm: [arms[at]!.$id], ...row })) },
@@ -77,8 +81,12 @@ export async function comparisonOf(extractions: Record<string, Extracted>, pdf =
     await body(person.ask('PUT', '/v1/me', { body: { name } }));
     const answers = answersOf(extracted).map((answer) => {
       const quote = extracted.quotes?.[String(answer.value)];
-      const notes = extracted.isArmSize && answer.value === extracted.n ? COPY_NOTE : undefined;
-      return { ...answer, notes, ...(quote && { quotes: [{ ...quote, sha256 }] }) };
+      const isCopy = extracted.isArmSize && answer.question === 'participants' && answer.value === extracted.n;
+      return {
+        ...answer,
+        ...(isCopy && { marks: { fromArm: true } }),
+        ...(quote && { quotes: [{ ...quote, sha256 }] }),
+      };
     });
     await body(person.post(`${review.session()}/complete`, review.body({}, { answers })));
     people.push(person);

@@ -1,7 +1,6 @@
 // Which instances one choice in a comparison settles.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { COPY_NOTE } from '../../web/src/components/answers/table/arm-size.js';
 import { Differences } from '../../web/src/pages/conflicts/differences.js';
 import { suggestPairs } from '../../web/src/pages/conflicts/resolution-pairs.js';
 import { withPublishedOutcomes } from '../../web/src/rules/additions.js';
@@ -77,8 +76,13 @@ test('a pairing shows numbers as papers print them, and says that they match onl
     assert.equal(differences.haveSameNumbers(arms), n === 101);
   }
   const { questions, rows, arms } = armsWith([9, 101], [9, 101]);
-  arms.forEach(([arm], at) => (arm.values[0].notes = `n = ${101 + at}`));
-  assert.equal(new Differences(questions, rows, 2).haveSameNumbers(arms), false);
+  questions.push({ id: 'size', label: 'n', kind: 'integer', unit: 'arm', measures: 'armSize' });
+  const sizes = arms.map(([arm], at) => ({
+    ...arm,
+    question: 'size',
+    values: [{ ...arm.values[0], value: 101 + at }],
+  }));
+  assert.equal(new Differences(questions, [...rows, ...sizes], 2).haveSameNumbers(arms), false);
 });
 
 test('numbers match under other names of their times, but not when they are exchanged between times', () => {
@@ -197,7 +201,7 @@ test('an arm’s n is one difference in all its results, unless a blank in one i
   const sizes: any[] = results.map(({ path }, at) => ({
     question: 'n',
     path,
-    values: ['A', 'B'].map((candidate, more) => ({ candidate, value: 147 + more, notes: COPY_NOTE })),
+    values: ['A', 'B'].map((candidate, more) => ({ candidate, value: 147 + more, marks: { fromArm: true } })),
     notAsked: at === 2 ? ['C'] : undefined,
   }));
   const differences = new Differences(questions, [named(arm), ...results, ...sizes], 3);

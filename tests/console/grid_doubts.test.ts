@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { knownIn } from '../../web/src/components/answers/grid/destinations.js';
-import { armSizeEdits } from '../../web/src/components/answers/table/arm-size.js';
+import { resultSizeEdits } from '../../web/src/components/answers/table/arm-size.js';
 import { openDoubts } from '../../web/src/rules/doubts.js';
 import { changed } from '../../web/src/rules/grid/corrections.js';
 import { impliedSize } from '../../web/src/rules/grid/implied-size.js';
@@ -86,7 +86,7 @@ test('words beside a listed outcome may make it another', () => {
 
 test('a percentage outlasts an n that is typed afterwards', () => {
   const { tree } = confirmed(sheet('n (%)|Drug', 'Death|5 (20)'), FORM);
-  const sized = tree.withAnswers(armSizeEdits(tree, tree.instances('arm')[0]!, 60, []) as Answer[]);
+  const sized = tree.withAnswers(resultSizeEdits(tree, tree.instances('arm')[0]!, { value: 60 }) as Answer[]);
   assert.deepEqual(resultsIn(sized), ['Death, Drug: events 5 n 60']);
   assert.deepEqual(
     openDoubts(sized).map(({ text }) => text),
@@ -94,14 +94,14 @@ test('a percentage outlasts an n that is typed afterwards', () => {
   );
 });
 
-test('a pasted count keeps its percentage in its note, and a printed one in its quote', () => {
+test('a pasted count keeps its percentage as a mark, and a printed one in its quote', () => {
   const countIn = (tree: FormTree) => tree.answers.find(({ question }) => question === 'events')!;
   const pasted = confirmed(sheet('n (%)|Drug (n = 25)', 'Death|5 (20)'), FORM).tree;
-  assert.equal(countIn(pasted).notes, 'Printed as 5 (20%)');
+  assert.equal(countIn(pasted).marks?.percent, '20');
   const replaced = confirmed(sheet('|Drug', 'Death|6/25'), pasted, { replaces: true }).tree;
-  assert.deepEqual([countIn(replaced).value, countIn(replaced).notes], [6, null]);
-  const { notes, quotes } = countIn(confirmed(printed('n (%)    Drug (n = 25)\nDeath    5 (20)'), FORM).tree);
-  assert.deepEqual([notes, quotes![0]!.text], [null, '5 (20)']);
+  assert.deepEqual([countIn(replaced).value, countIn(replaced).marks?.percent], [6, undefined]);
+  const { marks, quotes } = countIn(confirmed(printed('n (%)    Drug (n = 25)\nDeath    5 (20)'), FORM).tree);
+  assert.deepEqual([marks?.percent, quotes![0]!.text], [undefined, '5 (20)']);
 });
 
 test('a rounded percentage implies a range of n, and none implies nothing', () => {

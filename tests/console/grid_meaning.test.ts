@@ -338,7 +338,7 @@ test('one choice of format holds for the open rows that are printed alike', () =
 test('a 99% interval stays with its cell as a doubt if its outcome has other intervals', () => {
   const before = confirmed(sheet('Outcome|HR|95% CI', 'Death at 30 days|0.70|0.60–0.82'), FORM).tree;
   const { tree } = confirmed(sheet('Outcome|HR|99% CI', 'Death at 90 days|0.75|0.61–0.92'), before);
-  assert.match(tree.answers.map(({ notes }) => notes).join(), /To check: .*99%/);
+  assert.match(tree.answers.flatMap(({ marks }) => marks?.doubts ?? []).join(), /99%/);
 });
 
 test('nothing is created for a result that is left out', () => {

@@ -62,8 +62,8 @@ story('the indicator is green only when Complete neither refuses nor asks', asyn
   await indicates(page, 'Nothing missing');
 
   await cell(page, 'Placebo: n').first().fill('many');
-  await indicates(page, '1 to check');
-  await completeAsks(page, 'You entered no valid n for “Placebo”.');
+  await indicates(page, '1 to do');
+  await completeRefuses(page, 1);
   await cell(page, 'Placebo: n').first().fill('');
   await indicates(page, 'Nothing missing');
   await submit(page, 'Complete');

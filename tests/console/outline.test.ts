@@ -48,7 +48,7 @@ test('a list counts each answer that its entries lack, and leads to the first', 
 });
 
 test('an answer with two errors and a doubt counts once', () => {
-  const tree = treeOf(arm('a'), { ...sizeError('a'), value: 'many', notes: 'To check: which arm?' });
+  const tree = treeOf(arm('a'), { ...sizeError('a'), value: 'many', marks: { doubts: ['Which arm?'] } });
   assert.deepEqual(outline(tree, [sizeError('a', 'wrongType'), sizeError('a', 'tooLong')]), [
     'Arms: 1 answer to correct',
     '1 to do, 0 to check',
@@ -104,9 +104,9 @@ test('each difference counts once, although its answer is also missing', () => {
 });
 
 test('an answer with a doubt is listed until that is settled', () => {
-  const noted = (notes: string) => outline(treeOf({ question: 'trial', value: false, notes }));
-  assert.deepEqual(noted('To check: which arm?'), ['Randomised: 1 doubt', '0 to do, 1 to check']);
-  assert.deepEqual(noted('See page 2'), ['0 to do, 0 to check']);
+  const noted = (remarks: object) => outline(treeOf({ question: 'trial', value: false, ...remarks }));
+  assert.deepEqual(noted({ marks: { doubts: ['Which arm?'] } }), ['Randomised: 1 doubt', '0 to do, 1 to check']);
+  assert.deepEqual(noted({ notes: 'To check: which arm?' }), ['0 to do, 0 to check']);
 });
 
 test('a form without arms or results lacks both', () => {

@@ -17,13 +17,13 @@ after(() => daemon.done());
 const FORM = [...QUESTIONS, ask('cases', 'integer', 'result')] as Schemas['QuestionInput'][];
 const ADVICE = /The percentage that is printed beside the count does not fit this n\./;
 
-/** The count 5 has the note that the console writes for a pasted “5 (20)”. */
+/** The count 5 has the mark that the console writes for a pasted “5 (20)”. */
 async function slipsIn(...rows: Tree[]): Promise<string[]> {
   const review = await reviewOf(daemon, [], FORM);
   await review.addStudies([{ customId: 'S' }]);
   const reviewer = await review.member('reviewer');
   const answers = flatten(outcomeTables([[{ outcome: 'Death' }, ...rows]])).map((answer) =>
-    answer.value === 5 ? { ...answer, notes: 'Printed as 5 (20%)' } : answer,
+    answer.value === 5 ? { ...answer, marks: { percent: '20' } } : answer,
   );
   await body(reviewer.post(`${review.session()}/complete`, review.body({}, { answers })));
   await approve(review);

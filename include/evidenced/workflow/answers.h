@@ -29,6 +29,8 @@ void evd_answers_read_current(struct evd_call *call, struct evd_answers *answers
 bool evd_answers_are_whole(const struct evd_answers *answers);
 bool evd_revision_is_whole(const struct evd_annotation_revision *revision);
 
+struct evd_answer_view evd_answer_show(struct evd_call *call, const struct evd_annotation_revision *revision);
+
 /** The answers as the API shows them: an array with one view for each pin. */
 struct evd_answer_view *evd_answers_show(struct evd_call *call, const struct evd_answers *answers);
 

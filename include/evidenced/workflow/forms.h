@@ -18,6 +18,9 @@ struct evd_published_forms evd_published_forms_read(struct evd_call *call);
 struct evd_outcome evd_form_refuse(struct evd_call *call, const struct evd_capacity *capacity,
                                    const struct evd_question *questions, size_t count);
 
+/** A copy of the draft as it will be published: each list of arms has a question for their n, once that is active. */
+struct evd_form_draft *evd_form_draft_complete(struct evd_call *call, const struct evd_form_draft *draft);
+
 /** Build version `seq` of a form from its draft. The caller still has to set its namespaces. Borrows the questions. */
 struct evd_form_version evd_form_version_of(struct evd_call *call, const struct evd_form_draft *draft, int64_t seq);
 

@@ -18,6 +18,7 @@ struct evd_answer *evd_adopted_own_answers(const struct evd_adopted_session *ses
                                              .path_count = revision->path.count,
                                              .value = &revision->value,
                                              .notes = revision->notes,
+                                             .marks = revision->marks,
                                              .quotes = EVD_QUOTES_INIT(revision->quotes)};
     }
     return ret_answers;

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/clock.h"
+#include "evidenced/domain/forms/marks.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/keys.h"
@@ -157,7 +158,8 @@ static struct extent extent_of(const struct evd_draft_content *content) {
         count_place(&extent, answer->question, answer->path.items, answer->path.count);
         count_value(&extent, &answer->value);
         count_quotes(&extent, answer->quotes.items, answer->quotes.count);
-        extent.text_bytes += answer->notes.size_bytes;
+        extent.text_bytes += answer->notes.size_bytes + evd_marks_size_bytes(answer->marks);
+        if (answer->marks != NULL) extent.values += 1 + evd_type_answer_marks.field_count + answer->marks->doubts.count;
     }
     for (size_t i = 0; i < content->withdrawn.count; i++) {
         const struct evd_answer_place *place = &content->withdrawn.items[i];

@@ -8,8 +8,10 @@
 #include "commands/draft/draft.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/migrations/readers/old_notes.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/draft_copies.h"
 
 #include <assert.h>
@@ -75,8 +77,9 @@ static void take_request(struct evd_call *call, struct autosave *state) {
     declared->write_seq = declared->whole ? put->write_seq : patch->write_seq;
     declared->only_if_none = evd_text_equal(call->conditions.if_none_match, EVD_TEXT("*"));
     declared->etag = etag_of(call->conditions.if_match);
-    declared->digest = write_digest(call);
     state->given = declared->whole ? put->content : patch->content;
+    evd_changes_prepare(state->given->answers.items, state->given->answers.count, evd_call_level(call), call->arena);
+    declared->digest = write_digest(call);
     if (!declared->whole) return;
     state->stage = put->stage;
     state->form_version = put->form_version;

@@ -4,8 +4,16 @@
  */
 #include "commands/draft/draft.h"
 #include "evidenced/domain/sessions/draft.h"
+#include "evidenced/migrations/readers/old_notes.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/review.h"
+
+static struct evd_draft_content *show_content(struct evd_call *call, const struct evd_draft_content *stored) {
+    if (stored == NULL) return NULL;
+    struct evd_draft_content *shown = EVD_CHANGE(call, draft_content, stored);
+    shown->answers.items = evd_changes_show(shown->answers.items, shown->answers.count, evd_call_arena(call));
+    return shown;
+}
 
 struct get_draft {
     const struct evd_session_draft *draft;
@@ -27,7 +35,7 @@ static void draft_derive(struct evd_call *call) {
                                   .lease_generation = draft->lease_generation,
                                   .lease_expires_at = draft->lease_expires_at,
                                   .last_activity = draft->last_activity,
-                                  .content = draft->content};
+                                  .content = show_content(call, draft->content)};
     call->etag = draft->etag;
     evd_call_receipt(call, &evd_type_draft_view, &view);
 }
@@ -107,7 +115,7 @@ static struct evd_outcome copy_refuse(struct evd_call *call) {
 static void copy_derive(struct evd_call *call) {
     const struct evd_draft_copy *copy = ((struct get_copy *)call->state)->copy;
     struct evd_draft_copy_view view = view_of(copy);
-    view.content = copy->content;
+    view.content = show_content(call, copy->content);
     evd_call_receipt(call, &evd_type_draft_copy_view, &view);
 }
 

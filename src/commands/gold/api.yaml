@@ -264,6 +264,7 @@ types:
     members:
       agreed: "Every candidate who was asked gave the same value."
       notAsked: "The candidates who were never asked for it, such as a leaver for a later outcome. Their blank is not compared."
+      followsArm: "A result's n that the candidates copied from their arm, or left to it. It needs no choice if the final arm has an n."
       values: "Of the candidates that answered."
       agreedValue: "The more precise spelling of an agreed number, which gold takes. Left out if it is the first of `values`."
       changed: "The values changed after the resolution's choice for this row was made."

@@ -1,8 +1,10 @@
 /* A task's candidates, side by side. */
 #include "commands/gold/gold.h"
+#include "evidenced/base/array.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/migrations/readers/old_notes.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/answers.h"
@@ -143,19 +145,25 @@ static struct evd_comparison_row empty_row(const struct evd_answer *answer, stru
     return view;
 }
 
+static struct evd_candidate_answer show_given(struct evd_text label, const struct evd_answer *answer,
+                                              struct evd_arena *arena) {
+    struct evd_candidate_answer view = {
+        .candidate = label, .value = *answer->value, .quotes = EVD_QUOTES_INIT(answer->quotes)};
+    EVD_REMARKS_SHOW(&view, answer, arena);
+    return view;
+}
+
 static struct evd_comparison_row show_row(const struct evd_comparison *comparison, const struct evd_compared *row,
                                           struct evd_arena *arena) {
     struct evd_comparison_row view = empty_row(row->first, arena);
     view.agreed = row->agreed;
+    view.follows_arm = row->follows_arm;
     if (row->agreed && row->value != row->first->value) view.agreed_value = *row->value;
     view.values.items = EVD_NEW_ARRAY(arena, struct evd_candidate_answer, comparison->candidate_count);
     for (size_t i = 0; i < comparison->candidate_count; i++)
         if (row->answers[i] != NULL)
             view.values.items[view.values.count++] =
-                (struct evd_candidate_answer){.candidate = comparison->candidates[i].label,
-                                              .value = *row->answers[i]->value,
-                                              .notes = row->answers[i]->notes,
-                                              .quotes = EVD_QUOTES_INIT(row->answers[i]->quotes)};
+                show_given(comparison->candidates[i].label, row->answers[i], arena);
         else if (!evd_row_is_answered_by(comparison, row, i))
             EVD_LIST_PUT(arena, view.not_asked, NULL, &comparison->candidates[i].label);
     return view;
@@ -247,6 +255,15 @@ static struct evd_resolution *show_overtaken(struct evd_call *call, const struct
     return resolution;
 }
 
+static void show_resolutions(struct evd_call *call, struct evd_comparison_view *view) {
+    struct evd_resolution **all[] = {&view->saved, &view->draft, &view->refused_save, &view->refused_autosave};
+    for (size_t i = 0; i < EVD_COUNT_OF(all); i++) {
+        if (*all[i] == NULL) continue;
+        struct evd_resolution *shown = *all[i] = EVD_CHANGE(call, resolution, *all[i]);
+        shown->answers.items = evd_changes_show(shown->answers.items, shown->answers.count, evd_call_arena(call));
+    }
+}
+
 static void comparison_derive(struct evd_call *call) {
     struct comparing *state = call->state;
     const struct evd_comparison *comparison = &state->comparison;
@@ -267,6 +284,7 @@ static void comparison_derive(struct evd_call *call) {
     }
     if (state->refused_save != NULL) view.refused_save = state->refused_save->resolution;
     if (state->refused_autosave != NULL) view.refused_autosave = state->refused_autosave->resolution;
+    show_resolutions(call, &view);
     show_rows(state, &view, evd_call_arena(call));
     show_names(state, &view, evd_call_arena(call));
     view.stable_order = stable_order(state, evd_call_arena(call));

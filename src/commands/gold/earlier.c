@@ -1,8 +1,15 @@
 /* Reading the final answers that a comparison or an approval is about to replace. */
 #include "commands/gold/gold.h"
+#include "evidenced/domain/forms/arm_size.h"
 #include "evidenced/domain/reconciliation/retention.h"
+#include "evidenced/migrations/readers/old_notes.h"
 #include "evidenced/workflow/gold_standing.h"
 #include "evidenced/workflow/lineage.h"
+
+static bool gains_arm_size(const struct evd_earlier_gold *earlier, const struct evd_comparison *comparison) {
+    return evd_definition_asks_arm_size(comparison->definition) &&
+           !evd_definition_asks_arm_size(earlier->compared.definition);
+}
 
 static struct evd_earlier_gold read_earlier(struct evd_call *call, evd_uuid id,
                                             const struct evd_comparison *comparison) {
@@ -17,7 +24,10 @@ static struct evd_earlier_gold read_earlier(struct evd_call *call, evd_uuid id,
     if (evd_gold_withdrawal_read(call, earlier.snapshot, comparison->history, UINT64_MAX)) return earlier;
     evd_answers_read(call, &stored);
     if (!evd_answers_are_whole(&stored) || (int64_t)stored.pins.count != earlier.snapshot->pin_count) return earlier;
-    const struct evd_candidate gold = evd_gold_candidate(earlier.snapshot, stored.revisions, evd_call_arena(call));
+    struct evd_candidate gold = evd_gold_candidate(earlier.snapshot, stored.revisions, evd_call_arena(call));
+    if (gains_arm_size(&earlier, comparison))
+        evd_old_candidates_read(&(struct evd_comparison){.candidates = &gold, .candidate_count = 1},
+                                comparison->definition, evd_call_arena(call));
     earlier.answers = evd_gold_carried(&gold, &earlier.compared, comparison, evd_call_arena(call));
     return earlier;
 }
@@ -36,11 +46,19 @@ static bool has_whole_coverage(const struct evd_comparison *comparison) {
     return false;
 }
 
+static bool may_gain_arm_size(const struct evd_comparison *comparison) {
+    return evd_definition_version(comparison->definition)->seq > 1 &&
+           evd_definition_asks_arm_size(comparison->definition);
+}
+
 void evd_earlier_gold_offer(struct evd_call *call, const struct evd_study *study,
                             const struct evd_comparison *comparison, struct evd_resolution *resolution) {
-    if (!comparison->by_duty || comparison->candidate_count == 0 || has_whole_coverage(comparison) ||
+    if (!comparison->by_duty || comparison->candidate_count == 0 ||
+        (has_whole_coverage(comparison) && !may_gain_arm_size(comparison)) ||
         evd_gold_refuse_reader(call, study).code != EVD_OK)
         return;
     const struct evd_earlier_gold earlier = read_earlier(call, evd_task_find(study, call->ids.form)->gold, comparison);
+    if (gains_arm_size(&earlier, comparison))
+        evd_resolution_add_arm_sizes(resolution, comparison, earlier.answers, evd_call_arena(call));
     evd_resolution_add_uncovered(resolution, comparison, earlier.answers, evd_call_arena(call));
 }

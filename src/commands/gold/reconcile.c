@@ -4,7 +4,9 @@
 #include "evidenced/commands/table.h"
 #include "evidenced/domain/reconciliation/event_counts.h"
 #include "evidenced/domain/reconciliation/retention.h"
+#include "evidenced/migrations/readers/old_notes.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/runtime/level.h"
 
 struct reconciling {
     struct evd_task_reads read;
@@ -23,7 +25,10 @@ static evd_uuid copy_id(const struct evd_call *call) {
     return evd_refused_resolution_id(call, call->command == &evd_command_put_reconciliation_draft);
 }
 
-static void draft_read(struct evd_call *call) {
+/* `given` is the request's resolution, or NULL. */
+static void draft_read(struct evd_call *call, struct evd_resolution *given) {
+    if (given != NULL)
+        evd_changes_prepare(given->answers.items, given->answers.count, evd_call_level(call), call->arena);
     struct reconciling *state = EVD_CALL_STATE(call, reconciling);
     const struct evd_reconciliation_draft *stored,
         fresh = {.base.id = evd_reconciliation_draft_id(call->ids.study, call->ids.form, call->caller)};
@@ -62,7 +67,7 @@ static void keep_copy(struct evd_call *call, struct evd_resolution *resolution, 
 
 static void autosave_read(struct evd_call *call) {
     const struct evd_reconciliation_draft_request *request = call->request;
-    draft_read(call);
+    draft_read(call, request->resolution);
     const struct reconciling *state = call->state;
     const struct evd_gold_task *task = state->read.task;
     if (task == NULL || request->resolution == NULL) return;
@@ -248,7 +253,8 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
 }
 
 static void save_read(struct evd_call *call) {
-    draft_read(call);
+    const struct evd_reconcile_request *request = call->request;
+    draft_read(call, request->resolution);
     struct reconciling *state = call->state;
     state->outcome = prepare(call, state);
 }

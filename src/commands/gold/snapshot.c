@@ -108,12 +108,13 @@ struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct e
 static evd_uuid write_answer(struct evd_call *call, const struct evd_gold_publication *publication, size_t at) {
     const struct gold_slot *slot = &publication->slots[at];
     const struct evd_answer *answer = &publication->gold.answers[at];
-    struct evd_sha256 digest = evd_revision_digest(answer->value, answer->notes, answer->quotes);
+    struct evd_sha256 digest = evd_revision_digest(answer->value, answer->notes, answer->quotes, answer->marks);
     struct evd_annotation_revision revision = {.head = slot->head_id,
                                                .question = answer->question,
                                                .path.count = answer->path_count,
                                                .value = *answer->value,
                                                .notes = answer->notes,
+                                               .marks = answer->marks,
                                                .quotes = EVD_QUOTES_INIT(answer->quotes),
                                                .author = publication->snapshot.published_by,
                                                .digest = {(const char *)digest.bytes, sizeof digest.bytes},
@@ -144,8 +145,8 @@ static evd_uuid write_answer(struct evd_call *call, const struct evd_gold_public
 static bool keeps_value(const struct evd_gold_publication *publication, const struct evd_annotation_revision *target) {
     for (size_t i = 0; i < publication->gold.count; i++)
         if (evd_uuid_equal(publication->slots[i].head_id, target->head)) {
-            struct evd_sha256 digest =
-                evd_revision_digest(publication->gold.answers[i].value, target->notes, EVD_QUOTES(target->quotes));
+            struct evd_sha256 digest = evd_revision_digest(publication->gold.answers[i].value, target->notes,
+                                                           EVD_QUOTES(target->quotes), target->marks);
             return evd_text_equal(target->digest, (struct evd_text){(const char *)digest.bytes, sizeof digest.bytes});
         }
     return false;

@@ -5,6 +5,7 @@
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/migrations/readers/workflow/old_arm_sizes.h"
 #include "evidenced/workflow/gold_standing.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/present_names.h"
@@ -35,20 +36,21 @@ struct evd_task_view *evd_task_show(struct evd_call *call, const struct evd_stud
     return evd_arena_copy(evd_call_arena(call), &view, sizeof view);
 }
 
-static struct evd_gold_answer show_answer(const struct evd_annotation_revision *revision) {
-    return (struct evd_gold_answer){.question = revision->question,
-                                    .path = {revision->path.items, revision->path.count},
-                                    .value = revision->value,
-                                    .notes = revision->notes,
-                                    .quotes = EVD_QUOTES_INIT(revision->quotes),
-                                    .revision = revision->base.id,
-                                    .origin = revision->origin};
+static struct evd_gold_answer show_answer(struct evd_call *call, const struct evd_annotation_revision *revision) {
+    struct evd_gold_answer view = {.question = revision->question,
+                                   .path = {revision->path.items, revision->path.count},
+                                   .value = revision->value,
+                                   .quotes = EVD_QUOTES_INIT(revision->quotes),
+                                   .revision = revision->base.id,
+                                   .origin = revision->origin};
+    EVD_REMARKS_SHOW(&view, revision, evd_call_arena(call));
+    return view;
 }
 
 /* The view omits who raised the query: a reviewer who defends a value would reveal which candidate is theirs. */
 struct evd_query_view *evd_query_show(struct evd_call *call, const struct evd_gold_query *query,
                                       const struct evd_annotation_revision *target) {
-    struct evd_gold_answer answer = show_answer(target);
+    struct evd_gold_answer answer = show_answer(call, target);
     struct evd_query_view view = {.id = query->base.id,
                                   .study = query->study,
                                   .target = evd_arena_copy(evd_call_arena(call), &answer, sizeof answer),
@@ -73,6 +75,7 @@ struct gold {
     const struct evd_gold_snapshot *snapshot;
     const struct evd_gold_query *queries[EVD_LIMIT_OPEN_QUERIES];
     struct evd_answers answers;
+    struct evd_revision_list shown; /* the answers, followed by each arm's n that an old note holds */
     enum evd_gold_state state;
     bool is_withdrawn;
     int64_t sought_seq;
@@ -110,6 +113,7 @@ static void gold_read(struct evd_call *call) {
         EVD_WANT(call, GOLD_QUERY, task->queries.items[i], &state->queries[i]);
     evd_reader_fetch(call);
     evd_answers_read(call, &state->answers);
+    if (state->snapshot != NULL) state->shown = evd_old_gold_sizes_read(call, state->snapshot, &state->answers);
     state->renames = evd_renames_read(call, form);
     if (state->snapshot != NULL && state->snapshot->form_version > 1)
         state->sought_seq = evd_gold_left_open_seq(evd_gold_inputs_read(call, state->snapshot));
@@ -141,9 +145,9 @@ static void gold_derive(struct evd_call *call) {
                                  .reason = snapshot->reason,
                                  .outdated = state->state == EVD_GOLD_OUTDATED ||
                                              evd_task_state_of(state->study, call->ids.form) != EVD_TASK_RECONCILED};
-    view.answers.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_gold_answer, state->answers.pins.count);
+    view.answers.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_gold_answer, state->shown.count);
     for (size_t i = 0; i < state->answers.pins.count; i++) {
-        struct evd_gold_answer answer = show_answer(state->answers.revisions[i]);
+        struct evd_gold_answer answer = show_answer(call, state->shown.items[i]);
         answer.corrected_in = evd_gold_explained_in(snapshot, state->answers.pins.items[i].context);
         for (size_t at = 0; at < task->queries.count; at++)
             answer.queried |= state->queries[at] != NULL &&
@@ -157,6 +161,10 @@ static void gold_derive(struct evd_call *call) {
     const struct evd_present_names names = evd_present_names_show(state->renames, named, evd_call_arena(call));
     view.present_names.items = names.items;
     view.present_names.count = names.count;
+    while (view.answers.count < state->shown.count) {
+        view.answers.items[view.answers.count] = show_answer(call, state->shown.items[view.answers.count]);
+        view.answers.count++;
+    }
     evd_call_receipt(call, &evd_type_gold_view, &view);
 }
 

@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/appraisal_tools/catalogue.h"
 #include "evidenced/records/json.h"
+#include "evidenced/workflow/forms.h"
 
 #include <assert.h>
 
@@ -68,7 +69,15 @@ const struct evd_form_template *evd_form_template_get(const struct evd_form_temp
 }
 
 static void list_derive(struct evd_call *call) {
-    evd_call_receipt(call, &evd_type_form_templates, evd_form_templates_load(evd_call_arena(call)));
+    const struct evd_form_templates *templates = evd_form_templates_load(evd_call_arena(call));
+    for (size_t i = 0; i < templates->items.count; i++) {
+        struct evd_form_template *each = &templates->items.items[i];
+        const struct evd_form_draft *draft = evd_form_draft_complete(
+            call, &(struct evd_form_draft){.questions = {each->questions.items, each->questions.count}});
+        each->questions.items = draft->questions.items;
+        each->questions.count = draft->questions.count;
+    }
+    evd_call_receipt(call, &evd_type_form_templates, templates);
 }
 
 const struct evd_command evd_command_list_form_templates = {

@@ -4,6 +4,7 @@
 #include "commands/publication/publication.h"
 #include "evidenced/domain/forms/form_change.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/forms.h"
 
 static const struct evd_parameter from_version = {
     .name = "from", .kind = EVD_PARAMETER_NUMBER, .max = EVD_LIMIT_POLICIES};
@@ -38,7 +39,7 @@ static void changes_read(struct evd_call *call) {
     int64_t to = (int64_t)evd_call_argument(call, &to_version).number;
     if (from == 0) from = to == 0 ? form->published_seq : to - 1;
     want_version(call, from, &empty, &state->before);
-    want_version(call, to, draft, &state->after);
+    want_version(call, to, evd_form_draft_complete(call, draft), &state->after);
 }
 
 static struct evd_outcome changes_refuse(struct evd_call *call) {

@@ -4,6 +4,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/forms/definition.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/forms.h"
 
 static struct evd_form_view view_of(const struct evd_call *call, const struct evd_form *form) {
     struct evd_form_view view = {.id = form->base.id,
@@ -37,8 +38,9 @@ static void get_derive(struct evd_call *call) {
     const struct get_form *state = call->state;
     struct evd_form_view view = view_of(call, state->form);
     if (state->draft != NULL) {
-        view.draft.items = state->draft->questions.items;
-        view.draft.count = state->draft->questions.count;
+        const struct evd_form_draft *draft = evd_form_draft_complete(call, state->draft);
+        view.draft.items = draft->questions.items;
+        view.draft.count = draft->questions.count;
     }
     view.version_ids.count = (size_t)state->form->published_seq;
     view.version_ids.items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, view.version_ids.count);

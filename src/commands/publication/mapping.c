@@ -83,7 +83,7 @@ void evd_mapping_read(struct evd_call *call, struct evd_phase_step *step) {
 
 static void write_mapped(struct evd_call *call, const struct pinned_answer *answer, struct evd_answer_value value) {
     struct evd_annotation_revision revision = *answer->revision;
-    struct evd_sha256 digest = evd_revision_digest(&value, revision.notes, EVD_QUOTES(revision.quotes));
+    struct evd_sha256 digest = evd_revision_digest(&value, revision.notes, EVD_QUOTES(revision.quotes), revision.marks);
     struct evd_answer_head head = evd_answer_head_next(answer->head->id, answer->head, call->ids.operation, &digest);
     revision.base.id = head.current_revision;
     revision.seq = head.revision_seq;

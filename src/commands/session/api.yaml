@@ -33,9 +33,8 @@ operations:
       | `StageCompleted` | the stage is closed | keep the draft; it needs a change request |
       | `ValidationFailed` | see `errors` | mark the fields |
 
-      The console writes these lines in an answer's `notes`: `To check: …` for a doubt about a number, `Printed as 5 (20%)` for a
-      count's percentage, `n = 40` on an arm, and `The arm’s n` on each `participants` that copies it. Analyses read only
-      `participants`.
+      A session from before its form asked for an arm's n shows that n under the published version. The next Save on that version
+      stores it, and lists it in the receipt.
     request:
       stage: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
       formVersion: 1
@@ -312,6 +311,12 @@ types:
     description: One changed answer.
   answer_change_view:
     description: The change to one answer.
+  answer_marks:
+    description: Facts about an answer's value. Leave them out when you change the value.
+    members:
+      fromArm: This n of a result is a copy of its arm's. In final answers, it gets the arm's final n.
+      doubts: What somebody should still check against the paper.
+      percent: The percentage that is printed beside this count, as a decimal. It is checked against n.
   answer_place:
     description: An answer's question and path.
   answer_point:

@@ -1,6 +1,8 @@
 /* DuplicateUnit: a Save of a copy of one unit instance and everything below it, with each answer's source recorded. */
 #include "commands/session/session.h"
 
+#include "evidenced/migrations/readers/old_notes.h"
+
 struct duplication {
     const struct evd_duplicate_unit_request *request;
     const struct evd_definition *definition;
@@ -75,7 +77,8 @@ static struct evd_text renamed(struct evd_call *call, const struct duplication *
 /* Quotes are not copied: they are about the original instance. */
 static struct evd_answer_change copy_of(struct evd_call *call, const struct duplication *state,
                                         const struct evd_annotation_revision *source) {
-    struct evd_answer_change copy = {.question = source->question, .value = source->value, .notes = source->notes};
+    struct evd_answer_change copy = {.question = source->question, .value = source->value};
+    EVD_REMARKS_SHOW(&copy, source, evd_call_arena(call));
     copy.path.count = source->path.count;
     copy.path.items =
         evd_arena_copy(evd_call_arena(call), source->path.items, copy.path.count * sizeof *copy.path.items);

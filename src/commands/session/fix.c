@@ -153,6 +153,7 @@ static void copy_declared(struct fix *state, size_t at) {
     if (declared == NULL || !evd_uuid_equal(declared->head, state->named[at].head_id)) return;
     state->asked[at].value = declared->value;
     state->asked[at].notes = declared->notes;
+    state->asked[at].marks = declared->marks;
     state->asked[at].quotes.items = declared->quotes.items;
     state->asked[at].quotes.count = declared->quotes.count;
 }

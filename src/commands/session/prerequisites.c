@@ -7,6 +7,7 @@
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/migrations/readers/workflow/old_arm_sizes.h"
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/tasks.h"
@@ -28,7 +29,9 @@ static struct evd_outcome read_gold(struct evd_call *call, struct offer *state, 
     evd_answers_read(call, &answers);
     if (gold == NULL || !evd_answers_are_whole(&answers) || (int64_t)answers.pins.count != gold->pin_count)
         return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    const struct evd_candidate candidate = evd_gold_candidate(gold, answers.revisions, evd_call_arena(call));
+    const struct evd_revision_list read = evd_old_gold_sizes_read(call, gold, &answers);
+    const struct evd_candidate candidate = {
+        .form_version_seq = evd_gold_mapped_seq(gold), .revisions = read.items, .count = read.count};
     state->source.candidates = evd_arena_copy(evd_call_arena(call), &candidate, sizeof candidate);
     state->source.candidate_count = 1;
     return evd_ok();
@@ -48,7 +51,9 @@ static struct evd_outcome read_leaver(struct evd_call *call, struct offer *state
         evd_reader_fetch(call);
         if (session == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
         evd_uuid version = session->current_version;
-        return evd_candidates_load(call, (struct evd_uuids){&version, 1}, &state->source);
+        const struct evd_outcome outcome = evd_candidates_load(call, (struct evd_uuids){&version, 1}, &state->source);
+        if (outcome.code == EVD_OK) evd_old_candidates_read(&state->source, state->published, evd_call_arena(call));
+        return outcome;
     }
     return evd_ok();
 }

@@ -52,7 +52,8 @@ bool evd_accepted_version_has(const struct evd_accepted_version *accepted, const
         const struct evd_pin *pin =
             evd_pins_find(pins, evd_answer_context(answer->question, answer->path, answer->path_count));
         if (pin == NULL) return false;
-        const struct evd_sha256 digest = evd_revision_digest(answer->value, answer->notes, answer->quotes);
+        const struct evd_sha256 digest =
+            evd_revision_digest(answer->value, answer->notes, answer->quotes, answer->marks);
         const struct evd_text bytes = {(const char *)digest.bytes, sizeof digest.bytes};
         if (!evd_text_equal(bytes, accepted->answers.revisions[pin - pins.items]->digest)) return false;
     }

@@ -15,9 +15,12 @@
 #include "commands/session/restored.h"
 #include "commands/session/session.h"
 #include "evidenced/commands/table.h"
+#include "evidenced/domain/forms/arm_size.h"
 #include "evidenced/domain/forms/late_items.h"
 #include "evidenced/domain/sessions/additions.h"
+#include "evidenced/migrations/readers/workflow/old_arm_sizes.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/level.h"
 
 struct save {
     struct evd_save_options options;
@@ -27,6 +30,7 @@ struct save {
     struct evd_author_heads *own_heads; /* NULL if the request changes no answer */
     struct evd_changed_answer *changed; /* one for each answer of the request */
     size_t changed_count;
+    size_t sent_count; /* the changes after these store an arm's n that an old note held */
     struct evd_withdrawn_answers withdrawn;
     struct evd_answer_set answers; /* of the new version */
     struct evd_exposed exposed;
@@ -78,7 +82,7 @@ static void want_changed_heads(struct evd_call *call, struct save *state) {
         answer->context = evd_answer_context(asked->question, asked->path.items, asked->path.count);
         answer->head_id = evd_author_head_id(call->ids.project, study, call->caller,
                                              evd_head_context(answer_namespace, answer->context));
-        answer->digest = evd_revision_digest(&asked->value, asked->notes, EVD_QUOTES(asked->quotes));
+        answer->digest = evd_revision_digest(&asked->value, asked->notes, EVD_QUOTES(asked->quotes), asked->marks);
         evd_answer_head_want(call, state->own_heads, answer->head_id, &answer->head);
     }
 }
@@ -87,6 +91,9 @@ static void want_changed_heads(struct evd_call *call, struct save *state) {
 static void compare_with_head(struct evd_call *call, struct save *state, struct evd_changed_answer *answer) {
     const struct evd_answer_head *head = answer->head;
     answer->effect = evd_answer_effect_of(head, answer->asked->base_revision, &answer->digest);
+    /* The reviewer has since given this arm's n in another form that shares it. */
+    if (answer->effect == EVD_ANSWER_STALE && (size_t)(answer - state->changed) >= state->sent_count)
+        answer->effect = EVD_ANSWER_SAME;
     answer->next = head != NULL && answer->effect == EVD_ANSWER_SAME
                        ? *head
                        : evd_answer_head_next(answer->head_id, head, call->command_id, &answer->digest);
@@ -95,9 +102,36 @@ static void compare_with_head(struct evd_call *call, struct save *state, struct 
         evd_revision_want(call, &state->revisions, head->current_revision, head->pack, &answer->current);
 }
 
+static void take_changes(struct evd_call *call, struct save *state, const struct evd_save_request *request) {
+    state->options.request = state->answers.request = request;
+    state->changed_count = request->answers.count;
+    state->changed = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_changed_answer, state->changed_count);
+    state->answers.changed = state->changed;
+}
+
+/* The first Save under a form that asks for an arm's n also stores each n that the reviewer gave before. */
+static void add_old_arm_sizes(struct evd_call *call, struct save *state) {
+    const struct evd_session_reads *read = &state->read;
+    if (read->base_version == NULL || read->base_version->has_arm_sizes ||
+        !evd_uuid_equal(read->base_version->session, read->session_id) ||
+        !evd_definition_asks_arm_size(read->definition))
+        return;
+    if (state->own_heads == NULL)
+        state->own_heads =
+            evd_author_heads_want(call, &state->heads, evd_path_session_study(call, call->caller), call->caller);
+    evd_reader_fetch(call);
+    const struct evd_draft_content all =
+        evd_old_sizes_add(call, read->base_map, read->definition, *bases_of(call, &state->options).content);
+    struct evd_save_request *request = EVD_CHANGE(call, save_request, state->options.request);
+    request->answers.items = all.answers.items;
+    request->answers.count = all.answers.count;
+    take_changes(call, state, request);
+}
+
 /* The second batch: the records whose keys depend on the form's definition or the base version. */
 static void want_second(struct evd_call *call) {
     struct save *state = call->state;
+    add_old_arm_sizes(call, state);
     want_changed_heads(call, state);
     state->withdrawn = (struct evd_withdrawn_answers){
         .request = state->options.request, .read = &state->read, .author = state->own_heads};
@@ -113,10 +147,10 @@ struct evd_session_reads *evd_save_read(struct evd_call *call, struct evd_save_o
     struct save *state = EVD_CALL_STATE(call, save);
     struct evd_answer_set *answers = &state->answers;
     state->options = options;
-    state->changed_count = options.request->answers.count;
-    state->changed = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_changed_answer, state->changed_count);
-    *answers = (struct evd_answer_set){
-        .request = options.request, .read = &state->read, .changed = state->changed, .completes = options.completes};
+    state->sent_count = options.request->answers.count;
+    *answers = (struct evd_answer_set){.read = &state->read, .completes = options.completes};
+    evd_changes_prepare(options.request->answers.items, state->sent_count, evd_call_level(call), call->arena);
+    take_changes(call, state, options.request);
 
     evd_session_read(call, &state->read, bases_of(call, &options), want_first, want_second);
     evd_revisions_fetch(call, &state->revisions);
@@ -190,12 +224,15 @@ static evd_uuid write_revision(struct evd_call *call, struct evd_revision_writer
         .path = {.items = answer->asked->path.items, .count = answer->asked->path.count},
         .value = answer->asked->value,
         .notes = answer->asked->notes,
+        .marks = answer->asked->marks,
         .quotes = EVD_QUOTES_INIT(answer->asked->quotes),
         .previous = answer->head == NULL ? evd_uuid_nil() : answer->head->current_revision,
         .previous_pack = answer->head == NULL ? evd_uuid_nil() : answer->head->pack,
         .author = call->caller,
         .digest = {(const char *)answer->digest.bytes, sizeof answer->digest.bytes}};
-    if (state->options.copied_from != NULL) revision.copied_from = state->options.copied_from[answer - state->changed];
+    const size_t at = (size_t)(answer - state->changed);
+    if (state->options.copied_from != NULL && at < state->sent_count)
+        revision.copied_from = state->options.copied_from[at];
     return evd_revision_write(call, writer, &revision);
 }
 

@@ -127,6 +127,7 @@ static inline struct evd_answer evd_session_answer_of(const struct evd_annotatio
                                .path_count = revision->path.count,
                                .value = &revision->value,
                                .notes = revision->notes,
+                               .marks = revision->marks,
                                .quotes = EVD_QUOTES_INIT(revision->quotes)};
 }
 
@@ -137,6 +138,7 @@ static inline struct evd_answer evd_answer_of_change(const struct evd_answer_cha
                                .path_count = asked->path.count,
                                .value = &asked->value,
                                .notes = asked->notes,
+                               .marks = asked->marks,
                                .quotes = EVD_QUOTES_INIT(asked->quotes)};
 }
 

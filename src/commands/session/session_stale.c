@@ -4,14 +4,14 @@
  */
 #include "commands/session/session.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/migrations/readers/old_notes.h"
 #include "evidenced/records/json.h"
 
 static void write_conflict(const struct evd_changed_answer *answer, struct evd_buffer *out) {
     const struct evd_answer_change *asked = answer->asked;
-    struct evd_declared_answer declared = {.base_revision = asked->base_revision,
-                                           .value = asked->value,
-                                           .notes = asked->notes,
-                                           .quotes = EVD_QUOTES_INIT(asked->quotes)};
+    struct evd_declared_answer declared = {
+        .base_revision = asked->base_revision, .value = asked->value, .quotes = EVD_QUOTES_INIT(asked->quotes)};
+    EVD_REMARKS_SHOW(&declared, asked, out->arena);
     struct evd_answer_revision_view current;
     struct evd_stale_answer stale = {.question = asked->question, .declared = &declared};
     stale.path.items = asked->path.items;
@@ -19,8 +19,8 @@ static void write_conflict(const struct evd_changed_answer *answer, struct evd_b
     if (answer->current != NULL) {
         current = (struct evd_answer_revision_view){.revision = answer->current->base.id,
                                                     .value = answer->current->value,
-                                                    .notes = answer->current->notes,
                                                     .quotes = EVD_QUOTES_INIT(answer->current->quotes)};
+        EVD_REMARKS_SHOW(&current, answer->current, out->arena);
         stale.current = &current;
     }
     evd_json_write(&evd_type_stale_answer, &stale, out);

@@ -1,4 +1,5 @@
 #include "commands/session/session.h"
+#include "evidenced/domain/forms/arm_size.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/independence.h"
@@ -121,6 +122,9 @@ static void write_version(struct evd_call *call, const struct evd_session_reads 
         .with_token =
             (is_own && evd_call_uses_token(call)) || (read->base_version != NULL && read->base_version->with_token),
         .is_released = outcome->is_released};
+    const bool saves = outcome->kind == EVD_VERSION_SAVE || outcome->kind == EVD_VERSION_COMPLETE;
+    version.has_arm_sizes = (read->base_version != NULL && read->base_version->has_arm_sizes) ||
+                            (saves && evd_definition_asks_arm_size(read->definition));
     mark_exposure(call, read, outcome, &version);
     EVD_INSERT_RECORD(call, form_session_version, &version);
 }

@@ -7,8 +7,10 @@
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/sessions/session.h"
+#include "evidenced/migrations/readers/workflow/old_arm_sizes.h"
 #include "evidenced/migrations/readers/workflow/untracked_exposure.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/merge.h"
@@ -77,6 +79,7 @@ struct get_session {
     const struct evd_form_session_version *version; /* NULL: nothing was saved yet */
     struct evd_answers answers;
     const struct evd_renames *renames;
+    struct evd_revision_list shown; /* the answers, followed by each arm's n that an old note holds */
     int64_t first_exposed;
     evd_stamp untracked_from;
     struct evd_outcome outcome;
@@ -94,6 +97,7 @@ static void get_read(struct evd_call *call) {
     evd_reader_fetch(call);
     evd_answers_read_current(call, &state->answers, state->session->study, state->session->author);
     state->renames = evd_renames_read(call, state->form);
+    if (state->version != NULL) state->shown = evd_old_session_sizes_read(call, state->version, &state->answers);
     state->first_exposed = first_exposed_seq(call, state->session->base.id);
     state->untracked_from = evd_untracked_access_read(call, state->version);
 }
@@ -127,14 +131,20 @@ static void get_derive(struct evd_call *call) {
         view.exposure_class = class_of(state->version, state->first_exposed, state->untracked_from);
         view.sought_form_version = state->version->sought_seq;
     }
-    view.answers.items = evd_answers_show(call, &state->answers);
-    view.answers.count = state->answers.pins.count;
     const struct evd_named_answers named = {.revisions = state->answers.revisions,
                                             .count = state->answers.pins.count,
                                             .seen_seq = session->pinned_form_version};
     const struct evd_present_names names = evd_present_names_show(state->renames, named, evd_call_arena(call));
     view.present_names.items = names.items;
     view.present_names.count = names.count;
+    struct evd_answers pinned = state->answers;
+    pinned.revisions = state->shown.items;
+    view.answers.items = evd_answers_show(call, &pinned);
+    view.answers.count = pinned.pins.count;
+    for (size_t i = pinned.pins.count; i < state->shown.count; i++) {
+        const struct evd_answer_view size = evd_answer_show(call, state->shown.items[i]);
+        EVD_LIST_PUT(evd_call_arena(call), view.answers, NULL, &size);
+    }
     evd_call_receipt(call, &evd_type_session_view, &view);
 }
 

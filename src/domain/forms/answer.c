@@ -1,5 +1,7 @@
 #include "evidenced/domain/forms/answer.h"
 
+#include "evidenced/domain/forms/marks.h"
+
 #include <assert.h>
 
 evd_uuid evd_answer_context(struct evd_text question, const struct evd_path_step *path, size_t path_count) {
@@ -125,6 +127,6 @@ struct evd_sha256 evd_answer_digest(const struct evd_answer_value *value, struct
 }
 
 struct evd_sha256 evd_revision_digest(const struct evd_answer_value *value, struct evd_text notes,
-                                      struct evd_quotes quotes) {
-    return evd_quotes_digest(evd_answer_digest(value, notes), quotes);
+                                      struct evd_quotes quotes, const struct evd_answer_marks *marks) {
+    return evd_marks_digest(evd_quotes_digest(evd_answer_digest(value, notes), quotes), marks);
 }

@@ -128,11 +128,19 @@ static void check_notes(const struct evd_answer_subject *subject) {
                     evd_text_print(arena, "%" PRIu64, length), subject->errors);
 }
 
+static void check_marks(const struct evd_answer_subject *subject) {
+    const struct evd_answer_marks *marks = subject->answer->marks;
+    if (marks == NULL || marks->percent.size_bytes == 0 || evd_decimal_is_valid(marks->percent)) return;
+    evd_answer_note(subject->answer, evd_answer_pointer(subject->answer, subject->errors->arena, "/marks/percent"),
+                    EVD_ERROR_NOT_A_DECIMAL, "kind", EVD_TEXT("decimal"), marks->percent, subject->errors);
+}
+
 void evd_answer_check_value(const struct evd_answer_subject *subject) {
     const struct evd_answer_value *value = subject->answer->value;
     enum evd_answer_kind form = form_of(subject);
     assert(value != NULL);
     check_notes(subject);
+    check_marks(subject);
     evd_quotes_check(subject->answer->quotes, subject->answer->pointer, subject->errors);
     if (is_empty(value))
         note(subject, EVD_ERROR_EMPTY_ANSWER, "kind", kind_text(subject), nothing);

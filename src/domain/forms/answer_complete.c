@@ -199,7 +199,8 @@ static void check_answer(const struct judging *judging, uint32_t at, const struc
 }
 
 static bool was_required(const struct evd_form_version *version, const struct evd_question *question) {
-    return !evd_question_is_added(version, question) && evd_form_version_question(version, question->id)->required;
+    const struct evd_question *then = evd_form_version_question(version, question->id);
+    return then != NULL && evd_questions_share_shape(then, question) && then->required;
 }
 
 static void check_required(const struct judging *judging, uint32_t at, const struct evd_answer_node *node) {

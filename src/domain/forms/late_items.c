@@ -1,5 +1,6 @@
 #include "evidenced/domain/forms/late_items.h"
 
+#include "evidenced/domain/forms/arm_size.h"
 #include "evidenced/domain/forms/measure.h"
 #include "evidenced/records/list.h"
 
@@ -56,7 +57,7 @@ bool evd_questions_share_shape(const struct evd_question *a, const struct evd_qu
 
 bool evd_question_is_added(const struct evd_form_version *before, const struct evd_question *question) {
     const struct evd_question *old = evd_form_version_question(before, question->id);
-    return old == NULL || !evd_questions_share_shape(old, question);
+    return old == NULL ? !evd_question_is_optional_arm_size(question) : !evd_questions_share_shape(old, question);
 }
 
 static void add_label(struct evd_texts *labels, struct evd_text label, struct evd_arena *arena) {

@@ -75,6 +75,7 @@ static const struct {
     [EVD_MEASURE_SUBGROUP] = {.kinds = NAMES},
     [EVD_MEASURE_TIME] = {.kinds = NAMES | NUMBERS},
     [EVD_MEASURE_PARTICIPANTS] = {.kinds = NUMBERS}, /* a team may have divided a shared control */
+    [EVD_MEASURE_ARM_SIZE] = {.kinds = KIND(INTEGER)},
     [EVD_MEASURE_EVENTS] = {.kinds = KIND(INTEGER)},
     [EVD_MEASURE_EVENT_COUNT] = {.kinds = KIND(INTEGER)},
     [EVD_MEASURE_CASES] = {.kinds = KIND(INTEGER)},
@@ -197,7 +198,8 @@ static enum evd_error_code error_of(const struct check *check, uint32_t at) {
     if (refers_to_arm && !lists_arms(check, evd_question_index_find(check->index, question->target)))
         return EVD_ERROR_MEASURE_TARGET_NOT_ARM;
     if (needs_arm(check, at) && !is_in_arm(check, at)) return EVD_ERROR_MEASURE_OUTSIDE_ARM;
-    if (measure == EVD_MEASURE_CONTROL && !lists_arms(check, within)) return EVD_ERROR_MEASURE_OUTSIDE_ARM;
+    if ((measure == EVD_MEASURE_CONTROL || measure == EVD_MEASURE_ARM_SIZE) && !lists_arms(check, within))
+        return EVD_ERROR_MEASURE_OUTSIDE_ARM;
     if (measure == EVD_MEASURE_LISTED_OUTCOME &&
         (within == EVD_NOT_THERE || check->index->questions[within].measures.value != EVD_MEASURE_OUTCOME))
         return EVD_ERROR_MEASURE_OUTSIDE_OUTCOME;

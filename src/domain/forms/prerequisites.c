@@ -1,6 +1,7 @@
 #include "evidenced/domain/forms/prerequisites.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/domain/forms/arm_size.h"
 #include "evidenced/domain/forms/elements.h"
 #include "evidenced/domain/forms/item.h"
 #include "evidenced/domain/forms/measure.h"
@@ -55,15 +56,24 @@ static void need_for_outcome(struct needs *needs, const struct evd_question *tab
         if (lies_in(needs, &needs->questions[i], table)) need_context(needs, &needs->questions[i], table);
 }
 
-/* An instance lines up with the colleagues' by these as well as by its name. */
+/* An instance lines up with the colleagues' by these as well as by its name. An arm also brings its n. */
 static void need_identity(struct needs *needs, const struct evd_question *unit) {
     for (size_t i = 0; unit->kind.value == EVD_QUESTION_UNIT && i < needs->count; i++) {
         const enum evd_measure measure = evd_question_measure(&needs->questions[i]);
         if ((measure == EVD_MEASURE_LISTED_OUTCOME || measure == EVD_MEASURE_TIME || measure == EVD_MEASURE_ARM ||
-             measure == EVD_MEASURE_SUBGROUP) &&
+             measure == EVD_MEASURE_SUBGROUP || measure == EVD_MEASURE_ARM_SIZE) &&
             evd_question_within(needs->definition, &needs->questions[i]) == unit)
             need(needs, needs->questions[i].id, NULL);
     }
+}
+
+/* The item's question must be one of the definition's. */
+static bool is_addition(const struct evd_definition *definition, const struct evd_item *item,
+                        const struct evd_definition *earlier) {
+    const struct evd_question *question = evd_definition_question(definition, item->question);
+    struct evd_item dated = *item;
+    if (evd_question_is_optional_arm_size(question)) dated.question = evd_question_within(definition, question)->id;
+    return evd_item_is_newer(definition, &dated, earlier);
 }
 
 static struct needs find_needs(const struct evd_definition *definition, const struct evd_definition *earlier,
@@ -75,7 +85,7 @@ static struct needs find_needs(const struct evd_definition *definition, const st
                           .is_needed = EVD_NEW_ARRAY(arena, bool, version->questions.count),
                           .listed = EVD_NEW_ARRAY(arena, const struct evd_question *, version->questions.count)};
     for (const struct evd_question *each = needs.questions; each < needs.questions + needs.count; each++) {
-        if (evd_item_is_newer(definition, &(struct evd_item){.question = each->id}, earlier))
+        if (is_addition(definition, &(struct evd_item){.question = each->id}, earlier))
             need_context(&needs, each, NULL);
         if (lists_addition(&needs, each, earlier)) need_for_outcome(&needs, evd_question_within(definition, each));
     }
@@ -99,7 +109,7 @@ size_t evd_prerequisites_select(const struct evd_definition *definition, const s
     size_t kept = 0;
     for (size_t i = 0; i < count; i++) {
         const struct evd_item item = evd_item_of(&items, &answers[i]);
-        if (!evd_item_is_removed(definition, &item) && !evd_item_is_newer(definition, &item, earlier) &&
+        if (!evd_item_is_removed(definition, &item) && !is_addition(definition, &item, earlier) &&
             needs.is_needed[evd_definition_question(definition, item.question) - needs.questions])
             answers[kept++] = answers[i];
     }

@@ -1,5 +1,6 @@
 #include "evidenced/domain/forms/suggested_policy.h"
 
+#include "evidenced/domain/forms/arm_size.h"
 #include "evidenced/records/list.h"
 
 static bool are_among(struct evd_texts some, struct evd_texts all) {
@@ -44,6 +45,7 @@ bool evd_form_has_additions(const struct evd_definition *before, const struct ev
     for (size_t i = 0; i < version->questions.count; i++) {
         const struct evd_question *question = &version->questions.items[i];
         const struct evd_question *old = evd_definition_question(before, question->id);
+        if (old == NULL && evd_question_is_optional_arm_size(question)) continue;
         if (old == NULL || !takes_same_answers(old, question) || (question->required && !old->required) ||
             !is_asked_nowhere_new(old->parent, question->parent, after) || lists_more(old, question))
             return true;

@@ -1,6 +1,7 @@
 #include "evidenced/domain/reconciliation/comparison.h"
 
 #include "domain/reconciliation/alignment.h"
+#include "domain/reconciliation/arm_copies.h"
 #include "domain/reconciliation/comparison_private.h"
 #include "domain/reconciliation/picked_outcomes.h"
 #include "evidenced/base/uuid_map.h"
@@ -41,6 +42,7 @@ struct evd_answer evd_candidate_answer(const struct evd_comparison *comparison, 
                                 .path_count = from->path.count,
                                 .value = &from->value,
                                 .notes = from->notes,
+                                .marks = from->marks,
                                 .quotes = EVD_QUOTES_INIT(from->quotes)};
     struct evd_answer_value value = from->value;
     if (evd_form_history_map(comparison->history, candidate->form_version_seq, comparison->mapped_seq, from->question,
@@ -101,7 +103,8 @@ static evd_uuid content_hash(evd_uuid salt, const struct evd_answer *answers, si
     evd_uuid sum = evd_uuid_nil();
     for (size_t i = 0; i < count; i++) {
         evd_uuid context = evd_context_of(&answers[i]);
-        struct evd_sha256 digest = evd_revision_digest(answers[i].value, answers[i].notes, answers[i].quotes);
+        struct evd_sha256 digest =
+            evd_revision_digest(answers[i].value, answers[i].notes, answers[i].quotes, answers[i].marks);
         const struct evd_text parts[] = {
             evd_uuid_part(&salt), evd_uuid_part(&context), {(const char *)digest.bytes, sizeof digest.bytes}};
         evd_uuid hash = evd_uuid_derive("candidate", parts, 3);
@@ -277,6 +280,7 @@ void evd_compare(struct evd_comparison *comparison, const struct evd_resolution 
         evd_uuid_map_put(&comparison->by_context, row->context, row); /* sorting moved it */
         find_agreement(comparison, row, arena);
     }
+    evd_arm_copies_find(comparison, arena);
     for (size_t i = 0; comparison->rules == EVD_RULES_CURRENT && i < comparison->row_count; i++)
         agree_on_label(comparison, &comparison->rows[i]);
     for (size_t i = 0; comparison->rules == EVD_RULES_CURRENT && i < comparison->row_count; i++)

@@ -4,6 +4,7 @@
 #include "domain/forms/answer_private.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/forms/measure.h"
+#include "evidenced/records/list.h"
 
 /* What is answered directly in one element, or in the study itself. */
 struct frame {
@@ -36,6 +37,8 @@ static void add_to_frame(struct frames *frames, const struct evd_answer *answer,
     /* Of two questions for the participants, neither is known to be meant. */
     if (measure == EVD_MEASURE_PARTICIPANTS)
         frame->participants = evd_measure_is_in(measure, frame->answered) ? NULL : answer->value;
+    if (measure == EVD_MEASURE_ARM_SIZE && !evd_measure_is_in(EVD_MEASURE_PARTICIPANTS, frame->answered))
+        frame->participants = answer->value;
     frame->answered |= EVD_MEASURE_BIT(measure);
     if (measure == EVD_MEASURE_NOT_REPORTED)
         frame->not_reported |=

@@ -1,6 +1,8 @@
 /* The final answers that follow from a comparison and a reconciler's choices. */
 #include "domain/forms/answer_private.h"
+#include "domain/reconciliation/arm_copies.h"
 #include "domain/reconciliation/comparison_private.h"
+#include "evidenced/domain/forms/marks.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/records/keys.h"
 
@@ -37,6 +39,15 @@ static struct evd_quotes merge_quotes(const struct evd_compared *row, size_t can
     for (size_t i = 0; i < candidates; i++)
         if (row->answers[i] != NULL) lists[i] = row->answers[i]->quotes;
     return evd_quotes_merge(lists, candidates, arena);
+}
+
+static struct evd_answer_marks *merge_marks(const struct evd_compared *row, size_t candidates,
+                                            struct evd_arena *arena) {
+    const struct evd_answer_marks **each = EVD_NEW_ARRAY(arena, const struct evd_answer_marks *, candidates);
+    size_t count = 0;
+    for (size_t i = 0; i < candidates; i++)
+        if (row->answers[i] != NULL) each[count++] = row->answers[i]->marks;
+    return evd_marks_merge(each, count, arena);
 }
 
 /* A Save may answer below an element that is still undecided. */
@@ -78,6 +89,8 @@ static void add_agreed(const struct evd_comparison *comparison, const struct evd
         answers[i] = *comparison->rows[i].first;
     const bool *below = evd_answers_below(answers, comparison->row_count, resolution->withdrawn.items,
                                           resolution->withdrawn.count, arena);
+    struct evd_answer *copies = EVD_NEW_ARRAY(arena, struct evd_answer, comparison->row_count);
+    size_t copy_count = 0;
     for (size_t i = 0; i < comparison->row_count; i++) {
         const struct evd_compared *row = &comparison->rows[i];
         const struct evd_answer *own = evd_uuid_map_get(&given, row->context);
@@ -93,12 +106,18 @@ static void add_agreed(const struct evd_comparison *comparison, const struct evd
         if (row->agreed && merge_notes(row, comparison->candidate_count, arena, &answers[i].notes)) {
             answers[i].value = row->value;
             answers[i].quotes = merge_quotes(row, comparison->candidate_count, arena);
+            answers[i].marks = merge_marks(row, comparison->candidate_count, arena);
             gold->origins[gold->count] = origin;
             gold->answers[gold->count++] = answers[i];
+        } else if (row->follows_arm) {
+            copies[copy_count++] = *row->first;
         } else {
             evd_answer_note(row->first, EVD_TEXT(""), EVD_ERROR_UNRESOLVED, "required", no_text, no_text, errors);
         }
     }
+    for (size_t i = 0; i < copy_count; i++)
+        gold->answers[gold->count++] = copies[i];
+    evd_arm_copies_follow(comparison, gold, gold->count - copy_count, errors);
 }
 
 bool evd_comparison_has_partial_load(const struct evd_comparison *comparison) {
@@ -142,6 +161,7 @@ struct evd_gold_answers evd_resolve(const struct evd_comparison *comparison, con
                                 .path_count = given->path.count,
                                 .value = &given->value,
                                 .notes = given->notes,
+                                .marks = given->marks,
                                 .quotes = EVD_QUOTES_INIT(given->quotes),
                                 .pointer = evd_text_print(errors->arena, "/resolution/answers/%zu", gold.count)};
     }

@@ -1,6 +1,8 @@
 #include "evidenced/domain/reconciliation/retention.h"
 
 #include "domain/reconciliation/moves.h"
+#include "evidenced/domain/forms/measure.h"
+#include "evidenced/records/list.h"
 
 static struct evd_gold_answers answers_new(size_t capacity, struct evd_arena *arena) {
     return (struct evd_gold_answers){.answers = EVD_NEW_ARRAY(arena, struct evd_answer, capacity),
@@ -167,6 +169,7 @@ static struct evd_answer_change choice_of(const struct evd_answer *answer, struc
                                        .path.count = answer->path_count,
                                        .value = *answer->value,
                                        .notes = answer->notes,
+                                       .marks = answer->marks,
                                        .quotes.count = answer->quotes.count};
     if (choice.path.count > 0)
         choice.path.items = evd_arena_copy(arena, answer->path, choice.path.count * sizeof *answer->path);
@@ -174,6 +177,32 @@ static struct evd_answer_change choice_of(const struct evd_answer *answer, struc
         choice.quotes.items =
             evd_arena_copy(arena, answer->quotes.items, choice.quotes.count * sizeof *choice.quotes.items);
     return choice;
+}
+
+static bool is_decided(const struct evd_resolution *resolution, evd_uuid context) {
+    for (size_t i = 0; i < resolution->answers.count; i++) {
+        const struct evd_answer_change *given = &resolution->answers.items[i];
+        if (evd_uuid_equal(evd_answer_context(given->question, given->path.items, given->path.count), context))
+            return true;
+    }
+    for (size_t i = 0; i < resolution->withdrawn.count; i++) {
+        const struct evd_answer_place *place = &resolution->withdrawn.items[i];
+        if (evd_uuid_equal(evd_answer_context(place->question, place->path.items, place->path.count), context))
+            return true;
+    }
+    return false;
+}
+
+void evd_resolution_add_arm_sizes(struct evd_resolution *resolution, const struct evd_comparison *comparison,
+                                  struct evd_gold_answers earlier, struct evd_arena *arena) {
+    for (size_t i = 0; i < earlier.count && resolution->answers.count < EVD_LIMIT_PINS; i++) {
+        const struct evd_compared *row = evd_comparison_find(comparison, evd_context_of(&earlier.answers[i]));
+        if (row == NULL || row->agreed || evd_question_measure(row->question) != EVD_MEASURE_ARM_SIZE ||
+            earlier.origins[i] != EVD_ORIGIN_RECONCILED || is_decided(resolution, row->context))
+            continue;
+        const struct evd_answer_change choice = choice_of(&earlier.answers[i], arena);
+        EVD_LIST_PUT(arena, resolution->answers, NULL, &choice);
+    }
 }
 
 void evd_resolution_add_uncovered(struct evd_resolution *resolution, const struct evd_comparison *comparison,

@@ -1,5 +1,6 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/forms/marks.h"
 #include "evidenced/domain/results/dataset.h"
 
 #include <inttypes.h>
@@ -92,7 +93,9 @@ struct evd_text evd_dataset_notes(const struct evd_dataset_row *row, struct evd_
     evd_buffer_init(&out, arena, 16);
     for (size_t i = 0; i < row->answer_count; i++) {
         const struct evd_dataset_answer *answer = &row->answers[i];
-        if (answer->revision->notes.size_bytes == 0) continue;
+        const struct evd_text notes =
+            evd_marks_print(answer->revision->notes, answer->revision->marks, &answer->revision->value, arena);
+        if (notes.size_bytes == 0) continue;
         if (out.size_bytes > 0) evd_buffer_add_byte(&out, '\n');
         evd_buffer_add_text(&out, answer->question->id);
         if (answer->depth < answer->revision->path.count) { /* a split option's own */
@@ -101,7 +104,7 @@ struct evd_text evd_dataset_notes(const struct evd_dataset_row *row, struct evd_
             evd_buffer_add_byte(&out, ']');
         }
         evd_buffer_add_text(&out, EVD_TEXT(": "));
-        evd_buffer_add_text(&out, answer->revision->notes);
+        evd_buffer_add_text(&out, notes);
     }
     return evd_buffer_text(&out);
 }

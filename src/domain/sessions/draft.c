@@ -3,6 +3,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/error_codes.h"
 #include "evidenced/domain/forms/answer.h"
+#include "evidenced/domain/forms/marks.h"
 #include "evidenced/records/bson.h"
 
 #include <stdlib.h>
@@ -147,7 +148,7 @@ bool evd_draft_goes_beyond(const struct evd_draft_content *content, const struct
 
 static bool says_the_same(const struct place *a, const struct place *b) {
     if (a->answer == NULL || b->answer == NULL) return a->answer == b->answer;
-    return evd_text_equal(a->answer->notes, b->answer->notes) &&
+    return evd_text_equal(a->answer->notes, b->answer->notes) && evd_marks_equal(a->answer->marks, b->answer->marks) &&
            evd_quotes_equal(EVD_QUOTES(a->answer->quotes), EVD_QUOTES(b->answer->quotes)) &&
            evd_answer_value_equal(&a->answer->value, &b->answer->value);
 }

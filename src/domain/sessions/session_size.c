@@ -1,6 +1,7 @@
 #include "evidenced/domain/sessions/session_size.h"
 
 #include "evidenced/base/limits.h"
+#include "evidenced/domain/forms/marks.h"
 
 static size_t figure_size_bytes(const struct evd_chart *chart) {
     size_t size_bytes = sizeof *chart + chart->baseline.count * sizeof *chart->baseline.items;
@@ -14,7 +15,7 @@ static size_t figure_size_bytes(const struct evd_chart *chart) {
 
 size_t evd_answer_size_bytes(const struct evd_answer *answer) {
     const struct evd_answer_value *value = answer->value;
-    size_t size_bytes = value->text.size_bytes + answer->notes.size_bytes;
+    size_t size_bytes = value->text.size_bytes + answer->notes.size_bytes + evd_marks_size_bytes(answer->marks);
     for (size_t i = 0; i < value->texts.count; i++)
         size_bytes += sizeof *value->texts.items + value->texts.items[i].size_bytes;
     for (size_t i = 0; i < value->points.count; i++) {

@@ -1,6 +1,7 @@
 /*
  * Exports as tables: answers.csv, a row for the study and each element; series.csv, a row for each point.
  */
+#include "evidenced/domain/forms/marks.h"
 #include "evidenced/domain/references/retraction.h"
 #include "export/answers/export.h"
 
@@ -190,7 +191,7 @@ static void long_item(const struct evd_export *export, const struct evd_export_e
                       struct evd_buffer *out) {
     const struct evd_annotation_revision *revision = entry->answers.answers[at].revision;
     struct evd_sheet_writer writer = write_answer(export, entry, &entry->answers.answers[at], out);
-    evd_sheet_text(&writer, revision->notes);
+    evd_sheet_text(&writer, evd_marks_print(revision->notes, revision->marks, &revision->value, out->arena));
     evd_sheet_id(&writer, revision->base.id);
     if (export->part->is_gold) evd_sheet_text(&writer, evd_name_text(&evd_names_gold_origin, revision->origin));
     end_row(&writer, export, entry);

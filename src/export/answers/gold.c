@@ -140,6 +140,7 @@ struct evd_text evd_export_origins(const struct evd_dataset_row *row, struct evd
     for (size_t i = 0; i < row->answer_count; i++) {
         struct evd_annotation_revision *revision = evd_arena_copy(arena, row->answers[i].revision, sizeof *revision);
         revision->notes = evd_name_text(&evd_names_gold_origin, revision->origin);
+        revision->marks = NULL;
         answers[i] = row->answers[i];
         answers[i].revision = revision;
     }

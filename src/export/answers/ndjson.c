@@ -4,6 +4,7 @@
  */
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/studies/quote.h"
+#include "evidenced/migrations/readers/old_notes.h"
 #include "evidenced/records/json.h"
 #include "export/answers/export.h"
 
@@ -48,13 +49,13 @@ static void write_head(const struct evd_export *export, const struct evd_export_
 static void write_answer(const struct evd_annotation_revision *revision, struct evd_buffer *out) {
     struct evd_export_answer answer = {.question = revision->question,
                                        .value = revision->value,
-                                       .notes = revision->notes,
                                        .quotes = EVD_QUOTES_INIT(revision->quotes),
                                        .revision = revision->base.id,
                                        .stamp = revision->base.stamp};
     answer.path.items = revision->path.items;
     answer.path.count = revision->path.count;
     answer.origin = revision->origin;
+    EVD_REMARKS_SHOW(&answer, revision, out->arena);
     evd_json_write(&evd_type_export_answer, &answer, out);
 }
 

@@ -233,7 +233,8 @@ void evd_export_read(struct evd_call *call, const struct evd_export_stream *stre
 
 bool evd_export_is_intact(const struct evd_annotation_revision *revision, const struct evd_pin *pin) {
     if (revision == NULL || revision->path.count > EVD_LIMIT_QUESTION_DEPTH) return false;
-    struct evd_sha256 digest = evd_revision_digest(&revision->value, revision->notes, EVD_QUOTES(revision->quotes));
+    struct evd_sha256 digest =
+        evd_revision_digest(&revision->value, revision->notes, EVD_QUOTES(revision->quotes), revision->marks);
     struct evd_text computed = {(const char *)digest.bytes, sizeof digest.bytes};
     evd_uuid context = evd_answer_context(revision->question, revision->path.items, revision->path.count);
     return evd_text_equal(revision->digest, computed) && evd_uuid_equal(context, pin->context);

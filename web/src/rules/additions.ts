@@ -1,5 +1,6 @@
 // What a later version of a form adds for a study that is already extracted. Pure.
 import type { Place } from '@evidenced/client';
+import { isArmSize } from './arm-copies';
 import { count } from './format';
 import { quotedLabels, type FormTree, type Option, type Question } from './tree';
 
@@ -30,10 +31,12 @@ export function additionsBetween(before: Question[], after: Question[]): Additio
     const old = earlier.get(question.id);
     return !old || shapeOf(old) !== shapeOf(question) || (question.required && !old.required);
   };
-  const questions = after.filter(
-    (question) =>
-      isNew(question) || JSON.stringify(question.parent) !== JSON.stringify(earlier.get(question.id)!.parent),
-  );
+  const questions = after
+    .filter((question) => question.required || !isArmSize(question))
+    .filter(
+      (question) =>
+        isNew(question) || JSON.stringify(question.parent) !== JSON.stringify(earlier.get(question.id)!.parent),
+    );
   return {
     questions,
     reconditioned: questions.filter((question) => question.parent && !isNew(question)),

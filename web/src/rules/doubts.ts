@@ -1,40 +1,38 @@
-// What a fill leaves in doubt. Each doubt is a line of its answer's note, so it is stored and compared with the answer. Pure.
-import type { Answer, FormTree } from './tree';
+// What a fill leaves in doubt. Doubts are marks of their answer, so they are stored and compared with it. Pure.
+import type { Answer, Edit, FormTree, Marks } from './tree';
 
-type Notes = Answer['notes'];
+const MOST_DOUBTS = 50;
+const MOST_CHARACTERS = 500;
 
-const PREFIX = 'To check: ';
+export const doubtsOf = (answer?: Pick<Edit, 'marks'>): string[] => answer?.marks?.doubts ?? [];
 
-export const linesOf = (notes: Notes): string[] => (notes ? notes.split('\n') : []);
+/** `doubts` replace those that the marks have. */
+export const withDoubts = (marks: Marks | null | undefined, doubts: string[] = []): Marks => ({
+  ...marks,
+  doubts: [...new Set(doubts.map((text) => text.replace(/\s+/g, ' ').slice(0, MOST_CHARACTERS)))].slice(0, MOST_DOUBTS),
+});
 
-const isDoubt = (line: string) => line.startsWith(PREFIX);
-
-export const doubtsIn = (notes: Notes): string[] => [
-  ...new Set(
-    linesOf(notes)
-      .filter(isDoubt)
-      .map((line) => line.slice(PREFIX.length)),
-  ),
-];
-
-/** `doubts` replace those that the note has. The reviewer's own lines stay. */
-export const withDoubts = (notes: Notes, doubts: string[] = []): string | null =>
-  [
-    ...linesOf(notes).filter((line) => !isDoubt(line)),
-    ...doubts.map((text) => PREFIX + text.replace(/\s+/g, ' ')),
-  ].join('\n') || null;
-
-export const withoutDoubt = (notes: Notes, settled: string): string | null =>
+export const withoutDoubt = (answer: Pick<Edit, 'marks'>, settled: string): Marks =>
   withDoubts(
-    notes,
-    doubtsIn(notes).filter((text) => text !== settled),
+    answer.marks,
+    doubtsOf(answer).filter((text) => text !== settled),
   );
+
+/** The note, the printed percentage and the doubts, where they are only read. */
+export const remarksOf = (answer?: Pick<Edit, 'notes' | 'marks'>): string =>
+  [
+    answer?.notes,
+    answer?.marks?.percent && `Printed as ${answer.marks.percent}%`,
+    ...doubtsOf(answer).map((text) => `To check: ${text}`),
+  ]
+    .filter(Boolean)
+    .join('\n');
 
 /** A doubt about several cells of one row is listed once, with the first. */
 export function openDoubts(tree: FormTree): { answer: Answer; text: string }[] {
   const found = new Map<string, { answer: Answer; text: string }>();
   for (const answer of tree.inOrder())
-    for (const text of doubtsIn(answer.notes)) {
+    for (const text of doubtsOf(answer)) {
       const key = JSON.stringify([answer.path?.at(-1)?.element ?? answer.question, text]);
       if (!found.has(key)) found.set(key, { answer, text });
     }

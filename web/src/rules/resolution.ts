@@ -1,6 +1,8 @@
 // A reconciler's choices, laid over the answers that the reviewers agree on. Pure.
 import type { Place, Schemas } from '@evidenced/client';
-import { elementOf, keyOf, type Answer, type FormTree, type Question, type Value } from './tree';
+import { followArm, isCopy } from './arm-copies';
+import { doubtsOf, withDoubts } from './doubts';
+import { elementOf, FormTree, keyOf, marksIn, type Answer, type Marks, type Question, type Value } from './tree';
 import { valuesAgree } from './equality';
 import { mergeQuotes, type Quote } from './quote';
 
@@ -19,7 +21,9 @@ export function openKeys(rows: Row[], resolution: Resolution): Set<string> {
   const decided = decidedKeys(resolution);
   const confirmed = new Set(resolution.confirmed?.map(keyOf));
   const isOpen = (row: Row) =>
-    decided.has(keyOf(row)) ? row.changed && !confirmed.has(keyOf(row)) && !row.choiceUnanimous : !row.agreed;
+    decided.has(keyOf(row))
+      ? row.changed && !confirmed.has(keyOf(row)) && !row.choiceUnanimous
+      : !row.agreed && !row.followsArm;
   return new Set(rows.filter(isOpen).map(keyOf));
 }
 
@@ -43,12 +47,18 @@ export const restored = (earlier: Resolution): Resolution => ({
 /** Equal for resolutions that say the same, whichever members the server added or left out. */
 export const fingerprint = ({ answers, withdrawn, pairs, unpaired, confirmed }: Resolution): string =>
   JSON.stringify([
-    answers.map((answer) => [keyOf(answer), answer.value, answer.notes || null, answer.quotes ?? []]),
+    answers.map((answer) => [keyOf(answer), answer.value, answer.notes || null, answer.quotes ?? [], marksIn(answer)]),
     withdrawn?.map(keyOf) ?? [],
     pairs?.map(({ instance, sameAs }) => [instance, sameAs]) ?? [],
     unpaired?.map(({ instance, candidate }) => [instance, candidate]) ?? [],
     ...(confirmed?.map(keyOf) ?? []),
   ]);
+
+function mergeMarks(values: Row['values']): Marks | undefined {
+  if (!values.some(({ marks }) => marks)) return undefined;
+  const percent = values.find(({ marks }) => marks?.percent)?.marks?.percent;
+  return withDoubts({ fromArm: values.every(isCopy), percent }, values.flatMap(doubtsOf));
+}
 
 export function finalAnswers(rows: Row[], resolution: Resolution): Answer[] {
   const decided = decidedKeys(resolution);
@@ -60,8 +70,24 @@ export function finalAnswers(rows: Row[], resolution: Resolution): Answer[] {
       value: agreedValue ?? values[0]!.value,
       notes: [...new Set(values.flatMap(({ notes }) => notes ?? []))].join('\n') || null,
       quotes: mergeQuotes(values.map(({ quotes }) => quotes ?? [])),
+      marks: mergeMarks(values),
     }));
   return [...agreed, ...resolution.answers];
+}
+
+/** The final answers, in which each copy has its arm's n. That also settles the copies that differ. */
+export function finalAnswersWithCopies(questions: Question[], rows: Row[], resolution: Resolution): Answer[] {
+  const answers = finalAnswers(rows, resolution);
+  const decided = decidedKeys(resolution);
+  const differing = rows
+    .filter((row) => row.followsArm && !row.agreed && !decided.has(keyOf(row)))
+    .map(({ question, path, values }) => ({ ...values[0]!, question, path }));
+  if (differing.length === 0 && !answers.some(isCopy)) return answers;
+  const tree = new FormTree(questions, answers);
+  return [
+    ...answers.map((answer) => (isCopy(answer) && followArm(tree, answer)) || answer),
+    ...differing.flatMap(({ candidate: _, ...copy }) => followArm(tree, copy) ?? []),
+  ];
 }
 
 /** An undefined value leaves the question unanswered. */
@@ -71,13 +97,14 @@ export function choose(
   value: Value | undefined,
   notes?: string | null,
   quotes?: Quote[] | null,
+  marks?: Marks | null,
 ): Resolution {
   const key = keyOf({ question, path }),
     others = (place: Place) => keyOf(place) !== key;
   const answers = resolution.answers.filter(others),
     withdrawn = resolution.withdrawn?.filter(others) ?? [];
   if (value === undefined) withdrawn.push({ question, path });
-  else answers.push({ question, path, value, notes, quotes, baseRevision: null });
+  else answers.push({ question, path, value, notes, quotes, marks, baseRevision: null });
   const confirmed = [...(resolution.confirmed?.filter(others) ?? []), { question, path }];
   return { ...resolution, answers, withdrawn, confirmed };
 }
@@ -121,7 +148,7 @@ export function pair(resolution: Resolution, row: Row, other: Row, named = other
     ],
   };
   const name = resolution.answers.find((answer) => keyOf(answer) === keyOf(named)) ?? named.values[0]!;
-  return choose(paired, other, name.value, name.notes, name.quotes);
+  return choose(paired, other, name.value, name.notes, name.quotes, name.marks);
 }
 
 /** Takes a candidate's instance out of the row: by undoing the pairs that put it there, if there are any. */

@@ -67,4 +67,7 @@ export function copiesOf(tree: FormTree, corrections: Correction[]): ResultCopy[
 export const withCopiesCorrected = (resolution: Resolution, copies: ResultCopy[]): Resolution =>
   copies
     .flatMap(({ answers }) => answers)
-    .reduce((chosen, answer) => choose(chosen, answer, answer.value, answer.notes, answer.quotes), resolution);
+    .reduce(
+      (chosen, answer) => choose(chosen, answer, answer.value, answer.notes, answer.quotes, answer.marks),
+      resolution,
+    );

@@ -7,7 +7,8 @@ import { NO_TIME, ROW_NAME } from './outcome-table';
 export type Question = Schemas['Question'] & { presentNames?: Schemas['PresentName'][] };
 export type Value = Schemas['AnswerValue'];
 export type Path = Schemas['PathStep'][];
-export type Answer = Place & { value: Value; notes?: string | null; quotes?: Quote[] | null };
+export type Marks = Schemas['AnswerMarksInput'];
+export type Answer = Place & { value: Value; notes?: string | null; quotes?: Quote[] | null; marks?: Marks | null };
 /** An edit without a value withdraws the answer. */
 export type Edit = Omit<Answer, 'value'> & { value?: Value };
 export type Option = Schemas['QuestionOption'];
@@ -70,8 +71,15 @@ export function groupBy<T>(items: T[], key: (item: T) => string): Map<string, T[
   return groups;
 }
 
+/** Equal for marks that say the same, whichever empty members they have. */
+export const marksIn = ({ marks }: Pick<Edit, 'marks'> = {}) => [
+  marks?.fromArm ?? false,
+  marks?.doubts ?? [],
+  marks?.percent || null,
+];
+
 export const contentOf = (answer?: Edit | null): string =>
-  JSON.stringify([answer?.value, answer?.notes || null, answer?.quotes ?? []]);
+  JSON.stringify([answer?.value, answer?.notes || null, answer?.quotes ?? [], marksIn(answer ?? undefined)]);
 
 const meets = (value: Value, anyOf: string[] = []): boolean =>
   anyOf.length === 0 || [value].flat().some((item) => anyOf.includes(String(item)));
@@ -123,7 +131,13 @@ export class FormTree {
   }
 
   /** Applies an edit in constant time. Returns false, and changes nothing, if it may change which questions are asked. */
-  patch(place: Place, value: Value | undefined, notes?: string | null, quotes?: Quote[] | null): boolean {
+  patch(
+    place: Place,
+    value: Value | undefined,
+    notes?: string | null,
+    quotes?: Quote[] | null,
+    marks?: Marks | null,
+  ): boolean {
     if (!this.asks(place)) return false;
     const key = keyOf(place);
     const node = this.#asked.get(nodeKeyOf(place))!;
@@ -132,12 +146,12 @@ export class FormTree {
     if (before && value !== undefined) {
       const selects = node.question.kind === 'boolean' || node.question.options?.length;
       if (decides && selects && before.value !== value) return false;
-      Object.assign(before, { value, notes, quotes });
+      Object.assign(before, { value, notes, quotes, marks });
       return true;
     }
     if (decides) return false;
     node.answer =
-      value === undefined ? undefined : { question: place.question, path: place.path, value, notes, quotes };
+      value === undefined ? undefined : { question: place.question, path: place.path, value, notes, quotes, marks };
     if (node.answer) this.#answers.set(key, node.answer);
     else this.#answers.delete(key);
     return true;

@@ -27,7 +27,7 @@ export function numberWarnings(questions: Question[], answers: Answer[]): Number
 
   /** The nearest count on the way up to the arm, or else in the arm that the result refers to. */
   function participants(path: Path): number | undefined {
-    const own = find(path, 'participants');
+    const own = find(path, 'participants') ?? find(path, 'armSize');
     if (own) return Number(own.answer.value);
     if (path.length === 0 || byId.get(path.at(-1)?.question ?? '')?.measures === 'arm') return undefined;
     const reference = byFrame
@@ -35,10 +35,10 @@ export function numberWarnings(questions: Question[], answers: Answer[]): Number
       ?.find(({ question }) => question.measures === 'arm' && question.kind === 'reference');
     if (!reference) return participants(path.slice(0, -1));
     const arms = [reference.answer.value].flat();
-    const inArm = measured.find(
-      ({ question, answer }) => question.measures === 'participants' && answer.path?.at(-1)?.element === arms[0],
+    const arm = measured.find(
+      ({ question, answer }) => question.kind === 'unit' && answer.path?.at(-1)?.element === arms[0],
     );
-    return inArm && arms.length === 1 ? Number(inArm.answer.value) : undefined;
+    return arm?.question.measures === 'arm' && arms.length === 1 ? participants(arm.answer.path!) : undefined;
   }
 
   const nearest = (path: Path, measure: Measure): Measured | undefined =>

@@ -1,5 +1,5 @@
 // What is typed: at most one change a place, against the session's newest version. Pure.
-import type { AnswerChange, AnswerPlace, AnswerValue, AnswerView, DraftContent, Quote, QuoteInput } from './shapes.js';
+import type { AnswerChange, AnswerMarks, AnswerMarksInput, AnswerPlace, AnswerValue, AnswerView, DraftContent, Quote, QuoteInput } from './shapes.js';
 
 /** Where an answer stands: the question, and the elements above it from the top. */
 export type Place = AnswerPlace;
@@ -61,7 +61,7 @@ export function saysTheSame(a: Change | undefined, b: Change | undefined): boole
   if (a === undefined || b === undefined) return a === b;
   if (a.kind === 'withdrawn' || b.kind === 'withdrawn') return a.kind === b.kind;
   return isEqual(a.answer.value, b.answer.value) && notesOf(a.answer.notes) === notesOf(b.answer.notes)
-    && isEqual(a.answer.quotes ?? [], b.answer.quotes ?? []);
+    && isEqual(a.answer.quotes ?? [], b.answer.quotes ?? []) && isEqual(marksOf(a.answer), marksOf(b.answer));
 }
 
 const isIdentical = (a: Change | undefined, b: Change | undefined) =>
@@ -74,7 +74,19 @@ export function contentFrom(given: DraftContent | null | undefined): Map<string,
   return content;
 }
 
-type Given = { value: AnswerValue; notes?: string | null | undefined; quotes?: QuoteInput[] | null | undefined };
+type Given = {
+  value: AnswerValue;
+  notes?: string | null | undefined;
+  quotes?: QuoteInput[] | null | undefined;
+  marks?: AnswerMarksInput | null | undefined;
+};
+
+/** The member `marks` as the service returns it: without empty members, and not at all if it has none. */
+export function marksOf({ marks }: Pick<Given, 'marks'>): { marks?: AnswerMarks } {
+  const { fromArm, doubts, percent } = marks ?? {};
+  const set = { ...(fromArm ? { fromArm } : {}), ...(doubts?.length ? { doubts } : {}), ...(percent ? { percent } : {}) };
+  return Object.keys(set).length > 0 ? { marks: set } : {};
+}
 
 const normalizedFigure = ({ ticks, logarithmic, baseline, marks }: NonNullable<QuoteInput['figure']>): NonNullable<Quote['figure']> => ({
   ticks, logarithmic, ...(baseline?.length ? { baseline } : {}),
@@ -90,7 +102,7 @@ export const quotesOf = ({ quotes }: Given): { quotes?: Quote[] } => quotes?.len
 
 export function answered(place: Place, given: Given, baseRevision: string | null): Change {
   const { value, notes } = given;
-  return { kind: 'answer', answer: { ...placeOf(place), value, ...(notes ? { notes } : {}), ...quotesOf(given), baseRevision } };
+  return { kind: 'answer', answer: { ...placeOf(place), value, ...(notes ? { notes } : {}), ...quotesOf(given), ...marksOf(given), baseRevision } };
 }
 
 export function contentTo(content: Content): DraftContent {

@@ -1,11 +1,11 @@
 // What one tab knows of one draft: the session's newest version, the draft as the service has it, and what is typed.
 // No network and no clock: every step is an assignment that can be read.
 import {
-  answered, changeOf, contentFrom, contentTo, difference, differing, elementsAbove, isElement, isTakenAway, keyOf, pick, placeOf,
+  answered, changeOf, contentFrom, contentTo, difference, differing, elementsAbove, isElement, isEqual, isTakenAway, marksOf, keyOf, pick, placeOf,
   quotesOf, saysTheSame, withAllBelow, type Change, type Content, type Place,
 } from './content.js';
 import type {
-  AnswerChange, AnswerValue, AnswerView, AutosaveReceipt, DraftView, PatchDraftRequest, PutDraftRequest, Quote, QuoteInput,
+  AnswerChange, AnswerMarks, AnswerMarksInput, AnswerValue, AnswerView, AutosaveReceipt, DraftView, PatchDraftRequest, PutDraftRequest, Quote, QuoteInput,
   SessionReceipt, SessionView,
 } from './shapes.js';
 import type { Schemas } from '../types.js';
@@ -49,6 +49,7 @@ export type Shown = {
   value: AnswerValue;
   notes?: string | null;
   quotes?: Quote[];
+  marks?: AnswerMarks;
   /** Typed, and in no version yet. */
   isChanged: boolean;
   /** What the version says there, and whether that is outdated; null when it says nothing. */
@@ -96,8 +97,8 @@ export class Desk {
 
   /* What the person does. */
 
-  /** notes, quotes: left out, those that are there stay. */
-  answer(place: Place, value: AnswerValue, notes?: string | null, quotes?: QuoteInput[]): void {
+  /** notes, quotes: left out, those that are there stay. So do marks, while the value does. */
+  answer(place: Place, value: AnswerValue, notes?: string | null, quotes?: QuoteInput[], marks?: AnswerMarksInput | null): void {
     const key = keyOf(place);
     this.#bringBack(place);
     const known = this.base.answers.get(key);
@@ -105,7 +106,12 @@ export class Desk {
     // What was typed before says what it was typed from; it may be older than the version, and then Save must ask.
     const from = before?.kind === 'answer' ? before.answer.baseRevision : known?.revision ?? this.#withdrawn.get(key) ?? null;
     const shown = this.shown(place);
-    const change = answered(place, { value, notes: notes === undefined ? shown?.notes : notes, quotes: quotes ?? shown?.quotes }, from);
+    const change = answered(place, {
+      value,
+      notes: notes === undefined ? shown?.notes : notes,
+      quotes: quotes ?? shown?.quotes,
+      marks: marks === undefined && isEqual(value, shown?.value) ? shown?.marks : marks,
+    }, from);
     // What was typed and taken back again is no change, unless another form has changed or taken back what the version says.
     if (known !== undefined && !known.outdated && saysTheSame(change, changeOf(known))) this.#drop(key);
     else this.#put(key, change);
@@ -162,10 +168,10 @@ export class Desk {
     if (change === undefined && isTakenAway(place, this.typed)) return null;
     if (change !== undefined) {
       const { value, notes = null } = change.answer;
-      return { ...placeOf(change.answer), value, notes, ...quotesOf(change.answer), isChanged: true, saved };
+      return { ...placeOf(change.answer), value, notes, ...quotesOf(change.answer), ...marksOf(change.answer), isChanged: true, saved };
     }
     if (saved === null) return null;
-    return { ...placeOf(saved), value: saved.value, notes: saved.notes ?? null, ...quotesOf(saved), isChanged: false, saved };
+    return { ...placeOf(saved), value: saved.value, notes: saved.notes ?? null, ...quotesOf(saved), ...marksOf(saved), isChanged: false, saved };
   }
 
   allShown(): Shown[] {
@@ -279,8 +285,9 @@ export class Desk {
   saved(sent: Content, receipt: SessionReceipt): void {
     const before = this.base.answers;
     const took = withAllBelow(sent, before), now = withAllBelow(this.typed, before);
-    const answers = new Map(before);
     const revisions = new Map(receipt.answers.map(answer => [keyOf(answer), answer.revision]));
+    // The receipt may also list an answer that was not sent: an arm's n that the service has now stored.
+    const answers = new Map([...before].map(([key, answer]) => [key, { ...answer, revision: revisions.get(key) ?? answer.revision }]));
     for (const [key, change] of took) {
       const revision = answers.get(key)?.revision;
       if (change.kind === 'withdrawn' && revision !== undefined) this.#withdrawn.set(key, revision);
@@ -388,5 +395,5 @@ export class Desk {
 function viewOf(change: Extract<Change, { kind: 'answer' }>, revision: string): AnswerView {
   const { value, notes } = change.answer;
   const place = placeOf(change.answer);
-  return { question: place.question, ...(place.path ? { path: place.path } : {}), value, revision, ...(notes ? { notes } : {}), ...quotesOf(change.answer) };
+  return { question: place.question, ...(place.path ? { path: place.path } : {}), value, revision, ...(notes ? { notes } : {}), ...quotesOf(change.answer), ...marksOf(change.answer) };
 }

@@ -16,7 +16,7 @@ import { LocalText } from './local.js';
 import type { ReadFailure, SaveProblem, SaveResult, StepResult } from './outcomes.js';
 import { restore } from './restore.js';
 import { DraftServer, type Both, type SessionPath } from './server.js';
-import type { AnswerValue, FixRequest, QuoteInput, SaveRequest, SessionReceipt, StaleAnswer } from './shapes.js';
+import type { AnswerMarksInput, AnswerValue, FixRequest, QuoteInput, SaveRequest, SessionReceipt, StaleAnswer } from './shapes.js';
 import { isSameState, type DraftState, type DraftStatus } from './state.js';
 import { Submitter, type SubmitMore, type SubmitName, type SubmitOptions } from './submit.js';
 import type { Channel, Tab } from './tabs.js';
@@ -149,9 +149,12 @@ export class Draft {
 
   /* What the person does. */
 
-  /** notes: the remark beside it; left out, the one that is there stays, and null takes it away. Likewise quotes, with `[]`. */
-  answer(place: Place, value: AnswerValue, notes?: string | null, quotes?: QuoteInput[]): void {
-    this.#desk.answer(place, value, notes, quotes);
+  /**
+   * notes: the remark beside it; left out, the one that is there stays, and null takes it away. Likewise quotes, with `[]`.
+   * Marks that are left out stay only while the value does.
+   */
+  answer(place: Place, value: AnswerValue, notes?: string | null, quotes?: QuoteInput[], marks?: AnswerMarksInput | null): void {
+    this.#desk.answer(place, value, notes, quotes, marks);
     this.#typed();
   }
 
@@ -183,7 +186,7 @@ export class Draft {
   settle(stale: StaleAnswer, choice: 'mine' | 'theirs'): void {
     if (choice === 'theirs' && stale.current === null) this.#desk.withdraw(stale);
     if (choice === 'theirs' && stale.current !== null)
-      this.#desk.answer(stale, stale.current.value, stale.current.notes ?? null, stale.current.quotes ?? []);
+      this.#desk.answer(stale, stale.current.value, stale.current.notes ?? null, stale.current.quotes ?? [], stale.current.marks ?? null);
     this.#desk.rebase(stale, stale.current?.revision ?? null);
     this.#typed();
   }

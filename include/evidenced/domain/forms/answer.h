@@ -36,6 +36,7 @@ struct evd_answer {
     struct evd_text notes;
     struct evd_text pointer; /* of the answer in the body, before `/value`; empty: it has no place there */
     struct evd_quotes quotes;
+    struct evd_answer_marks *marks; /* may be NULL */
 };
 
 /**
@@ -54,9 +55,9 @@ bool evd_answer_is_element(struct evd_text question, const struct evd_path_step 
  */
 struct evd_sha256 evd_answer_digest(const struct evd_answer_value *value, struct evd_text notes);
 
-/** The digest that a revision stores: evd_answer_digest, extended by the quotes if there are any. */
+/** The digest that a revision stores: evd_answer_digest, extended by the quotes and marks if there are any. */
 struct evd_sha256 evd_revision_digest(const struct evd_answer_value *value, struct evd_text notes,
-                                      struct evd_quotes quotes);
+                                      struct evd_quotes quotes, const struct evd_answer_marks *marks);
 
 /**
  * May this answer be saved? All that can be said of one answer alone:

@@ -46,6 +46,7 @@ struct evd_candidate {
     struct evd_coverage coverage;
     const struct evd_annotation_revision **revisions;
     size_t count;
+    bool has_arm_sizes;    /* false: an old note may hold an arm's n */
     evd_uuid order;        /* set by evd_compare */
     struct evd_text label; /* set by evd_compare: A to Z, then AA */
 };
@@ -70,6 +71,7 @@ struct evd_compared {
     size_t answerer_count;             /* the candidates that take part: see evd_row_is_answered_by */
     bool agreed;                       /* they gave the same value, and gold may take it; notes and quotes may differ */
     bool is_label;                     /* an instance's name that agrees although it is spelt in several ways */
+    bool follows_arm;                  /* a result's n that needs no choice, because gold takes its arm's */
     const struct evd_answer_value *value; /* if agreed: its most precise spelling */
 };
 

@@ -6,6 +6,7 @@
 #include "commands/project/setup.h"
 #include "evidenced/domain/forms/sharing.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/answer_heads.h"
 #include "evidenced/workflow/revisions.h"
 #include "synthesis/commands/project_import/passes.h"
@@ -74,6 +75,8 @@ static evd_uuid write_answer(struct evd_call *call, const struct evd_import_slic
         .notes = answer->notes,
         .author = call->caller,
         .digest = {evd_arena_copy(evd_call_arena(call), digest.bytes, sizeof digest.bytes), sizeof digest.bytes}};
+    if (answer->notes.size_bytes > 0 && evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS) /* so it is no old note */
+        revision.marks = EVD_NEW(evd_call_arena(call), struct evd_answer_marks);
     if (answer->path_count > 0)
         revision.path.items =
             evd_arena_copy(evd_call_arena(call), answer->path, answer->path_count * sizeof *answer->path);

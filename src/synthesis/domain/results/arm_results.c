@@ -275,8 +275,10 @@ static void add_descriptions(const struct search *search, struct context *contex
 
 static void add_element(struct search *search, const struct evd_element *element) {
     struct context context = context_of(search, element);
-    const struct evd_reported *reported =
+    struct evd_reported *reported =
         evd_reported_of(search->elements, element, context.holder, context.arm, search->arena);
+    if (context.arm != NULL && context.subgroup.size_bytes == 0) /* a subgroup has only some of the arm */
+        evd_reported_take_arm_size(reported, search->elements, context.arm, search->arena);
     add_descriptions(search, &context, reported);
     struct evd_found_result model = {.result.subject = {.arm = context.arm == NULL ? EVD_TEXT("") : context.arm->name,
                                                         .outcome = evd_buffer_text(&context.outcome),

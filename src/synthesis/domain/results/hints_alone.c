@@ -3,6 +3,7 @@
 #include "evidenced/base/ascii.h"
 #include "evidenced/domain/results/dataset.h"
 #include "evidenced/domain/studies/quoted_number.h"
+#include "evidenced/migrations/readers/old_notes.h"
 #include "evidenced/synthesis/domain/results/hints.h"
 #include "synthesis/domain/results/printed_share.h"
 
@@ -130,7 +131,9 @@ static bool has_other_share(const struct evd_result *result, struct evd_arena *s
                  size = evd_result_number(evd_result_reported(result, EVD_MEASURE_PARTICIPANTS), scratch);
     if (result->answer == NULL || !(size > 0)) return false;
     const struct evd_annotation_revision *revision = result->answer->revision;
-    enum evd_share_fit best = evd_printed_share_fit(revision->notes, count, size);
+    const struct evd_answer_marks *marks =
+        evd_remarks_show((struct evd_remarks){revision->notes, revision->marks}, &revision->value, scratch).marks;
+    enum evd_share_fit best = marks == NULL ? EVD_SHARE_NOT_PRINTED : evd_percent_fit(marks->percent, count, size);
     for (size_t i = 0; i < revision->quotes.count; i++) {
         const enum evd_share_fit fit = evd_printed_share_fit(revision->quotes.items[i].text, count, size);
         if (fit > best) best = fit;

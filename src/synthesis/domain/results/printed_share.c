@@ -90,6 +90,13 @@ static enum evd_share_fit fit_of(struct number first, struct number second, bool
     return is_share(percent, count, size) ? EVD_SHARE_FITS : EVD_SHARE_DIFFERS;
 }
 
+enum evd_share_fit evd_percent_fit(struct evd_text percent, double count, double size) {
+    struct reader reader = {.text = percent};
+    assert(size > 0);
+    if (digits_at(&reader, 0) == 0) return EVD_SHARE_NOT_PRINTED;
+    return is_share(take_number(&reader), count, size) ? EVD_SHARE_FITS : EVD_SHARE_DIFFERS;
+}
+
 enum evd_share_fit evd_printed_share_fit(struct evd_text text, double count, double size) {
     assert(size > 0);
     enum evd_share_fit best = EVD_SHARE_NOT_PRINTED;

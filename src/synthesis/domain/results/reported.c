@@ -78,9 +78,9 @@ static void gather(struct gathering *gathering, const struct evd_element *elemen
     gathering->settled |= EVD_MEASURES(SCALE) | EVD_MEASURES(DIRECTION);
 }
 
-const struct evd_reported *evd_reported_of(const struct evd_elements *elements, const struct evd_element *element,
-                                           const struct evd_element *holder, const struct evd_element *arm,
-                                           struct evd_arena *arena) {
+struct evd_reported *evd_reported_of(const struct evd_elements *elements, const struct evd_element *element,
+                                     const struct evd_element *holder, const struct evd_element *arm,
+                                     struct evd_arena *arena) {
     assert(arm == NULL || holder != NULL);
     struct gathering gathering = {
         .elements = elements, .arena = arena, .reported = EVD_NEW(arena, struct evd_reported)};
@@ -95,6 +95,19 @@ const struct evd_reported *evd_reported_of(const struct evd_elements *elements, 
     for (const struct evd_element *above = arm; above != NULL; above = above->parent)
         gather(&gathering, above, above == arm ? INHERITED | EVD_MEASURES(PARTICIPANTS) : INHERITED);
     return gathering.reported;
+}
+
+void evd_reported_take_arm_size(struct evd_reported *reported, const struct evd_elements *elements,
+                                const struct evd_element *arm, struct evd_arena *arena) {
+    if (reported->answers[EVD_MEASURE_PARTICIPANTS] != NULL || reported->answers[EVD_MEASURE_EVENT_COUNT] != NULL ||
+        reported->answers[EVD_MEASURE_ESTIMATE] != NULL ||
+        evd_measure_is_in(EVD_MEASURE_PARTICIPANTS, reported->not_reported))
+        return;
+    for (const struct evd_dataset_answer *answer = arm->answers; answer < arm->answers + arm->answer_count; answer++) {
+        if (answer->question->measure != EVD_MEASURE_ARM_SIZE) continue;
+        reported->values[EVD_MEASURE_PARTICIPANTS] = evd_reported_value(elements, answer, arena);
+        reported->answers[EVD_MEASURE_PARTICIPANTS] = answer;
+    }
 }
 
 /* What the version that removed the question put in its frame instead, of a kind that it could have been. */

@@ -19,9 +19,13 @@ const struct evd_dataset_option *evd_element_listed_outcome(const struct evd_ele
  * holder, arm  the result's arm, and the element that is it or refers to it. Participants are sought no higher than
  *              the holder, and then in the arm. Without an arm they are sought up to the study
  */
-const struct evd_reported *evd_reported_of(const struct evd_elements *elements, const struct evd_element *element,
-                                           const struct evd_element *holder, const struct evd_element *arm,
-                                           struct evd_arena *arena);
+struct evd_reported *evd_reported_of(const struct evd_elements *elements, const struct evd_element *element,
+                                     const struct evd_element *holder, const struct evd_element *arm,
+                                     struct evd_arena *arena);
+
+/** If the element has no number of participants, it takes its arm's n. A rate and an effect estimate take none. */
+void evd_reported_take_arm_size(struct evd_reported *reported, const struct evd_elements *elements,
+                                const struct evd_element *arm, struct evd_arena *arena);
 
 /**
  * Might a later version of the form make these answers be misread? That is so if an answered question has since lost

@@ -47,8 +47,8 @@ START_TEST(an_answer_without_quotes_keeps_its_digest) {
     struct evd_answer_value value = {.kind = EVD_ANSWER_INTEGER, .integer = 12};
     struct evd_quote quote = quote_of(&rows[0]);
     struct evd_sha256 plain = evd_answer_digest(&value, EVD_TEXT("note"));
-    struct evd_sha256 none = evd_revision_digest(&value, EVD_TEXT("note"), (struct evd_quotes){NULL, 0});
-    struct evd_sha256 quoted = evd_revision_digest(&value, EVD_TEXT("note"), (struct evd_quotes){&quote, 1});
+    struct evd_sha256 none = evd_revision_digest(&value, EVD_TEXT("note"), (struct evd_quotes){NULL, 0}, NULL);
+    struct evd_sha256 quoted = evd_revision_digest(&value, EVD_TEXT("note"), (struct evd_quotes){&quote, 1}, NULL);
     ck_assert(evd_sha256_equal(&plain, &none));
     ck_assert(!evd_sha256_equal(&plain, &quoted));
 }

@@ -1,7 +1,7 @@
 // One answer: its control, note and quotes.
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { withDoubts } from '../../rules/doubts';
+import { doubtsOf } from '../../rules/doubts';
 import { proposedOverall } from '../../rules/overall-bias';
 import { keyOf, type Value } from '../../rules/tree';
 import { QuoteField } from '../quotes/quote-field';
@@ -12,6 +12,7 @@ import { useBox } from './fill/use-box';
 import { Input } from './inputs';
 import { Series } from './series';
 import { focusIn } from './table/focus';
+import { RowDoubts } from './table/row-doubts';
 import { JUDGEMENTS_TOPIC, useTopic } from './use-form';
 
 type Props = NodeProps & {
@@ -22,7 +23,8 @@ type Props = NodeProps & {
   children?: ComponentChildren;
 };
 
-export function AnswerField({ node, editor: { form }, invalid, compact, placeholder, children }: Props) {
+export function AnswerField({ node, editor, invalid, compact, placeholder, children }: Props) {
+  const { form } = editor;
   const { question, path, answer } = node;
   const place = { question: question.id, path };
   const [noteOpen, setNoteOpen] = useState(false);
@@ -45,8 +47,7 @@ export function AnswerField({ node, editor: { form }, invalid, compact, placehol
     const quotes =
       value === undefined ? undefined : form.cursor.takeQuotes(keyOf(place), last.current?.quotes, isSeries);
     // Typing settles a number's doubts. Those of a series may be about another of its points.
-    const notes = last.current?.notes ?? null;
-    form.change(place, value, isSeries ? notes : withDoubts(notes), quotes);
+    form.change(place, value, last.current?.notes ?? null, quotes, isSeries ? last.current?.marks : null);
   }
 
   return (
@@ -68,6 +69,9 @@ export function AnswerField({ node, editor: { form }, invalid, compact, placehol
       )}
       {proposed && <small class="proposal">The worst domain suggests “{proposed.label}”. Click it if you agree.</small>}
       {children}
+      {doubtsOf(answer).length > 0 && (
+        <RowDoubts row={{ key: keyOf(place), label: '', nodes: [node] }} editor={editor} />
+      )}
       {isSeries && (
         <button type="button" class="quiet read-series" onClick={() => setReadingFigure(true)}>
           Read from a figure
@@ -82,7 +86,9 @@ export function AnswerField({ node, editor: { form }, invalid, compact, placehol
               rows={1}
               value={answer.notes ?? ''}
               onFocus={() => setNoteOpen(true)}
-              onInput={(event) => form.change(place, answer.value, event.currentTarget.value || null, answer.quotes)}
+              onInput={(event) =>
+                form.change(place, answer.value, event.currentTarget.value || null, answer.quotes, answer.marks)
+              }
             />
           </label>
         ) : (
@@ -93,7 +99,7 @@ export function AnswerField({ node, editor: { form }, invalid, compact, placehol
       {answer && (
         <QuoteField
           quotes={answer.quotes ?? []}
-          onChange={(quotes) => form.change(place, answer.value, answer.notes, quotes)}
+          onChange={(quotes) => form.change(place, answer.value, answer.notes, quotes, answer.marks)}
         >
           Add quote
         </QuoteField>

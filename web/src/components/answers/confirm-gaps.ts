@@ -22,7 +22,6 @@ function aboutOmissions(gaps: Gap[]): Confirmation[] {
   const omitted = [
     has('noArms') && 'no arms',
     has('noResults') && 'no results',
-    has('invalidSize') && `no valid n for ${namesOf(gaps, 'invalidSize')}`,
     has('noNumbers') && `no numbers for ${namesOf(gaps, 'noNumbers')}`,
   ].flatMap((text) => text || []);
   return omitted.length > 0 ? [{ question: `You entered ${listed(omitted)}. Complete the form without them?` }] : [];

@@ -12,8 +12,6 @@ export type Comparison = {
   isOpen: (node: Node) => boolean;
   /** How many differences are left at the nodes. */
   countOpen: (nodes: Node[]) => number;
-  /** What the reviewers entered at the node. */
-  answersAt: (node: Node) => { notes?: string | null }[];
 };
 
 export type Editor = {

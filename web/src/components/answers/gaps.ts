@@ -5,14 +5,14 @@ import { openDoubts } from '../../rules/doubts';
 import { keyOf, placeOf, type FormTree, type Node } from '../../rules/tree';
 import { armResults, outcomesAcross, resultsUnit } from './outcomes/by-arm';
 import { nestsByOutcome, outcomesOf } from './outcomes/by-outcome';
-import { measuring, nameOf, type Outcome } from './outcomes/outcome';
-import { ARM_SIZE, armSize, hasArmSizes } from './table/arm-size';
+import { measuring, type Outcome } from './outcomes/outcome';
+import { offeredSize } from './table/arm-size';
 import { isNumeric, readCell, type Row } from './table/cells';
 
 /** The daemon refuses the form. */
 type ErrorKind = 'required' | 'invalid' | 'leftover';
 /** The daemon accepts the form, but the analyses may not be able to use it. */
-type WarningKind = 'doubt' | 'invalidSize' | 'noArms' | 'noResults' | 'noNumbers' | 'emptyCell' | 'noSize';
+type WarningKind = 'doubt' | 'noArms' | 'noResults' | 'noNumbers' | 'emptyCell' | 'noSize';
 
 export type Gap = {
   kind: ErrorKind | WarningKind;
@@ -50,7 +50,7 @@ function tableGaps(tree: FormTree, { times, instances, name }: Outcome): Gap[] {
     .filter((row) => row.nodes.some(({ question, answer }) => answer && NEEDS_SIZE.includes(question.measures)))
     .flatMap((row) => {
       const size = measuring(row.nodes, 'participants');
-      return size && !isFilled(row, size) ? size : [];
+      return size && !isFilled(row, size) && !offeredSize(tree, row, size) ? size : [];
     });
   return [
     ...atOutcome('emptyCell', emptyCells.length),
@@ -72,16 +72,6 @@ function gapsByTable(tree: FormTree, list: Node): Gap[][] {
   );
 }
 
-/** An arm's n is a line of the arm's note, which the daemon does not read. */
-function armSizeGaps(tree: FormTree, { question, elements }: Node): Gap[] {
-  if (!hasArmSizes(tree, question)) return [];
-  return elements.flatMap(({ answer }): Gap[] => {
-    const size = armSize(tree, answer);
-    const isValid = !size || (typeof size.value === 'number' && size.value >= Number(ARM_SIZE.min));
-    return isValid ? [] : [{ kind: 'invalidSize', place: size, subject: nameOf(answer) }];
-  });
-}
-
 /** The gaps that the daemon would accept. */
 export function warningsOf(tree: FormTree): Gap[] {
   const lists = withDescendants(tree.roots).filter(({ question }) => question.kind === 'unit');
@@ -94,7 +84,6 @@ export function warningsOf(tree: FormTree): Gap[] {
   const hasNumbers = tables.some((gaps) => gaps[0]?.kind !== 'noNumbers');
   return [
     ...openDoubts(tree).map(({ answer, text }): Gap => ({ kind: 'doubt', place: answer, subject: text })),
-    ...arms.flatMap((list) => armSizeGaps(tree, list)),
     ...(hasNumbers ? [] : ifAllEmpty('noArms', arms)),
     ...ifAllEmpty('noResults', outcomes),
     ...tables.flat().filter(({ place }) => !tree.isUnderRemovedOutcome(place)),

@@ -44,7 +44,6 @@ const DESCRIPTIONS: Record<Gap['kind'], (answers: number) => string> = {
   invalid: (answers) => `${count(answers, 'answer')} to correct`,
   leftover: (answers) => `${answers} to remove`,
   doubt: (answers) => count(answers, 'doubt'),
-  invalidSize: (answers) => `${count(answers, 'arm')} with an invalid n`,
   noArms: () => 'none entered',
   noResults: () => 'no results',
   noNumbers: () => 'no numbers',

@@ -118,7 +118,6 @@ export function Questions({ form, error, disabled, readOnly, hasToolbar, compari
         show: (nodes, compact) => latest.current!.show(nodes, compact),
         isOpen: (node) => latest.current!.isOpen(node),
         countOpen: (nodes) => latest.current!.countOpen(nodes),
-        answersAt: (node) => latest.current!.answersAt(node),
       },
       errorsAt: (key) =>
         form.edited.has(key) ? [] : [...new Set(errors.get(key)?.map((found) => explain(form.tree, found)))],

@@ -1,6 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import type { ProjectApi } from '../../api/project-api';
 import { withPresentNames } from '../../rules/present-names';
+import { isArmSize } from '../../rules/arm-copies';
 import { FormTree, lacksOutcome, type Answer, type Question } from '../../rules/tree';
 
 type Version = { form: string; formVersion: number; questions: Question[] };
@@ -39,10 +40,20 @@ export async function withRemovedItems(
 
 type Saved = { formVersion?: number | null; answers: Answer[]; presentNames?: Schemas['PresentName'][] };
 
+/** Answers from before their form asked for an arm's n come with one, whose question only the published version has. */
+async function withArmSizes(api: ProjectApi, { form, questions }: Version, answers: Answer[]): Promise<Question[]> {
+  const isKnown = (id: string) => questions.some((question) => question.id === id);
+  if (questions.some(isArmSize) || answers.every(({ question }) => isKnown(question))) return questions;
+  const { publishedVersion } = await api.get('/forms/{form}', { form });
+  const sizes = (await api.questions(form, publishedVersion!)).filter((each) => isArmSize(each) && !isKnown(each.id));
+  return questions.flatMap((question) => [question, ...sizes.filter(({ unit }) => unit === question.id)]);
+}
+
 /** For reading final answers or a reviewer's. They outlive their question or outcome, which the tree then has too. */
 export async function savedTree(api: ProjectApi, form: string, saved: Saved): Promise<FormTree> {
   const { formVersion, answers, presentNames } = saved;
   const version = { form, formVersion: formVersion!, questions: await api.questions(form, formVersion!) };
+  version.questions = await withArmSizes(api, version, answers);
   const questions = await withRemovedItems(api, version, answers, (label) => `${label} (removed from the form)`);
   return new FormTree(withPresentNames(questions, presentNames), answers);
 }

@@ -4,10 +4,25 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Quote } from '../../rules/quote';
 import { useRedraw } from '../../ui/hooks';
 import { Cursor } from './table/cursor';
-import { elementOf, FormTree, nodeKeyOf, type Answer, type Edit, type Question, type Value } from '../../rules/tree';
+import {
+  elementOf,
+  FormTree,
+  nodeKeyOf,
+  type Answer,
+  type Edit,
+  type Marks,
+  type Question,
+  type Value,
+} from '../../rules/tree';
 
 /** An undefined value withdraws the answer. */
-export type Change = (place: Place, value: Value | undefined, notes?: string | null, quotes?: Quote[] | null) => void;
+export type Change = (
+  place: Place,
+  value: Value | undefined,
+  notes?: string | null,
+  quotes?: Quote[] | null,
+  marks?: Marks | null,
+) => void;
 
 /** Where the answers are stored. */
 type Source<A> = {
@@ -53,14 +68,16 @@ export class LiveForm<A extends Answer = Answer> {
     if (next === 'rebuild' || !this.tree.holds(this.lastRead)) this.tree = new FormTree(questions, this.lastRead);
   }
 
-  readonly change: Change = (place, value, notes, quotes) => {
+  readonly change: Change = (place, value, notes, quotes, marks) => {
     this.cursor.forgetFill();
-    this.#source.write({ question: place.question, path: place.path }, value, notes, quotes);
-    this.#next = this.#next !== 'rebuild' && this.tree.patch(place, value, notes, quotes) ? 'keep' : 'rebuild';
+    this.#source.write({ question: place.question, path: place.path }, value, notes, quotes, marks);
+    const measures = this.tree.questions.get(place.question)?.measures;
+    // An arm's n also shows in its results.
+    const isLocal = this.#next !== 'rebuild' && measures !== 'armSize';
+    this.#next = isLocal && this.tree.patch(place, value, notes, quotes, marks) ? 'keep' : 'rebuild';
     this.edited.add(nodeKeyOf(place));
     this.notify(nodeKeyOf(place));
     if (elementOf(place)) this.notify(place.question);
-    const measures = this.tree.questions.get(place.question)?.measures;
     if (elementOf(place) || measures === 'control' || measures === 'scale') this.notify(TABLES_TOPIC);
     if (measures === 'biasDomain' || measures === 'biasOverall') this.notify(JUDGEMENTS_TOPIC);
     this.redraw();
@@ -74,8 +91,8 @@ export class LiveForm<A extends Answer = Answer> {
     this.#restore = edits.length > 0 ? writeAll?.(edits) : undefined;
     if (!writeAll && edits.length > 0)
       batch(() => {
-        for (const { question, path, value, notes = null, quotes } of edits)
-          write({ question, path }, value, notes, quotes);
+        for (const { question, path, value, notes = null, quotes, marks } of edits)
+          write({ question, path }, value, notes, quotes, marks);
       });
     for (const { question, path } of edits) this.edited.add(nodeKeyOf({ question, path }));
     this.redraw();

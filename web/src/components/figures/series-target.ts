@@ -71,7 +71,7 @@ export function seriesTarget(tree: FormTree, node: Node): Target {
             };
             const value = before ? points.map((other) => (other === before ? point : other)) : [...points, point];
             const quotes = withMark(answer?.quotes ?? [], { ...mark, time }, source);
-            return { ...placeOf(node), value, notes: answer?.notes, quotes };
+            return { ...placeOf(node), value, notes: answer?.notes, quotes, marks: answer?.marks };
           }),
       };
     },

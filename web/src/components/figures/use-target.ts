@@ -35,7 +35,8 @@ function ofQuestion(tree: FormTree, { question, path }: Node): Target | undefine
 
 /** A group's size is typed between two bars, and must not become the target. */
 const isPlotted = ({ question }: Node) =>
-  question.kind === 'series' || (isNumeric(question) && question.measures !== 'participants');
+  question.kind === 'series' ||
+  (isNumeric(question) && question.measures !== 'participants' && question.measures !== 'armSize');
 
 export function useTarget(form: LiveForm): FindTarget | undefined {
   const [chosen, choose] = useState<{ find: FindTarget }>();

@@ -1,7 +1,6 @@
 // The field for an answer that no reviewer gave. It settles the difference as it is typed, and Escape takes that back.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { AnswerField } from '../../components/answers/answer-field';
-import { withoutCopyNote } from '../../components/answers/table/arm-size';
 import { focusIn } from '../../components/answers/table/focus';
 import type { Row } from '../../rules/resolution';
 import { contentOf, hasElements } from '../../rules/tree';
@@ -16,7 +15,6 @@ export function AnotherAnswer({ difference, view: { form, differences, checkpoin
   const place = { question: rows[0]!.question, path: rows[0]!.path };
   const question = form.tree.questions.get(place.question)!;
   const final = form.tree.answerAt(place);
-  const answer = final && { ...final, notes: withoutCopyNote(final.notes) };
 
   const copyTo = (targets: Row[]) =>
     form.apply(targets.map(({ question, path }) => ({ ...form.tree.answerAt(place), question, path })));
@@ -62,7 +60,7 @@ export function AnotherAnswer({ difference, view: { form, differences, checkpoin
         />
       ) : (
         <AnswerField
-          node={{ question, path: place.path ?? [], answer, elements: [] }}
+          node={{ question, path: place.path ?? [], answer: final, elements: [] }}
           editor={{ form, errorsAt: () => [], warningAt: () => undefined }}
           invalid={false}
         />

@@ -1,5 +1,5 @@
 // One person's answer in a difference, as the button that makes it the final one.
-import { splitSize } from '../../components/answers/table/arm-size';
+import { remarksOf } from '../../rules/doubts';
 import { Icon } from '../../ui/icon';
 import { firstRow, groupOf } from './difference-list';
 import type { DifferenceProps } from './difference-row';
@@ -28,7 +28,7 @@ export function CandidateCell({ difference, view, settling, isCurrent, candidate
   const isTaken = !isOpen && differences.isTaken(row, candidate, form.tree);
   const lines = isInstance && isOpen && given ? differences.numbersOf(group, candidate) : [];
   const shownLines = isCurrent ? lines : lines.slice(0, 1);
-  const { size, note } = splitSize(given?.notes);
+  const note = remarksOf(given);
   const hasKey = isCurrent && column < MOST_KEYS;
   return (
     <button
@@ -53,7 +53,6 @@ export function CandidateCell({ difference, view, settling, isCurrent, candidate
       {given?.correctedTo !== undefined && (
         <small>now {differences.describe(row, given.correctedTo)} in another form</small>
       )}
-      {size && (isCurrent || !isInstance) && <small>{size}</small>}
       {note && (isCurrent || !isInstance) && <small class="noted">Note: {note}</small>}
       {shownLines.map(({ label, numbers }) => (
         <small class="numbers" title={label}>

@@ -4,7 +4,7 @@ import { resultsOf } from '../../components/answers/outcomes/by-outcome';
 import { joined } from '../../components/answers/outcomes/outcome';
 import { judgesBias, NO_TIME } from '../../rules/outcome-table';
 import { compareTimes } from '../../rules/time-order';
-import { isCopy, splitSize } from '../../components/answers/table/arm-size';
+import { isCopy } from '../../rules/arm-copies';
 import { isNumeric, NOT_REPORTED } from '../../components/answers/table/cells';
 import {
   compareNames,
@@ -34,8 +34,8 @@ const signatureOf = ({ question, values, notAsked = [] }: Row) =>
   JSON.stringify([question, values.map(({ candidate, value }) => [candidate, value]), notAsked]);
 
 function editOf(row: Row, candidate: string): Edit {
-  const { value, notes, quotes } = givenBy(row, candidate) ?? {};
-  return { question: row.question, path: row.path, value, notes, quotes };
+  const { value, notes, quotes, marks } = givenBy(row, candidate) ?? {};
+  return { question: row.question, path: row.path, value, notes, quotes, marks };
 }
 
 /** What the daemon tells somebody who extracted the study. A third person has only the `order`. */
@@ -320,8 +320,7 @@ export class Differences {
           .replace(/\d+\.\d+/g, (decimal) => String(Number(decimal))),
       ),
     );
-    const sizes = groups.flatMap(([row]) => row!.values.map(({ notes }) => splitSize(notes).size)).filter(Boolean);
-    return new Set(sizes).size <= 1 && new Set(told).size === 1;
+    return new Set(told).size === 1;
   }
 
   /** The edits that take a reviewer's answer in `row`, and in the rows that follow from it. */

@@ -9,7 +9,7 @@ import { listDifferences } from './difference-list';
 import { Differences } from './differences';
 import { FormRemark } from './form-remark';
 import type { Reconciling } from './reconciling';
-import { amend, choose, decidedKeys, finalAnswers, openKeys, revert, type Row } from '../../rules/resolution';
+import { amend, choose, decidedKeys, finalAnswersWithCopies, openKeys, revert, type Row } from '../../rules/resolution';
 import type { ResolutionDraft } from './resolution-draft';
 import { suggestPairs } from './resolution-pairs';
 
@@ -29,11 +29,13 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
   const { autosave, questions, isOwnImported } = opened;
   const { rows, candidates, ownCandidate, stableOrder, names } = opened.comparison;
   const form = useForm(questions, {
-    read: () => finalAnswers(rows, autosave.resolution),
+    read: () => finalAnswersWithCopies(questions, rows, autosave.resolution),
     write: (...change) => autosave.set(amend(autosave.resolution, ...change)),
     writeAll(edits) {
       const { resolution } = autosave;
-      autosave.set(edits.reduce((rest, edit) => choose(rest, edit, edit.value, edit.notes, edit.quotes), resolution));
+      autosave.set(
+        edits.reduce((rest, edit) => choose(rest, edit, edit.value, edit.notes, edit.quotes, edit.marks), resolution),
+      );
       return (places = edits) => autosave.set(revert(autosave.resolution, resolution, places));
     },
   });
@@ -48,6 +50,12 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
   const settled = useMemo(() => new Set<Row>(), [rows]);
   const open = openKeys(rows, autosave.resolution);
   const decided = decidedKeys(autosave.resolution);
+  // Copies that differ need a choice after all if their arm is left without an n.
+  const awaitsSize = (row: Row) =>
+    open.has(keyOf(row)) && form.tree.questions.get(row.question)?.measures === 'armSize';
+  if (!rows.some((row) => awaitsSize(row) && form.tree.asks(row)))
+    for (const row of rows)
+      if (row.followsArm && !decided.has(keyOf(row)) && !form.tree.answerAt(row)) open.add(keyOf(row));
 
   // Choosing between a number and "not reported" settles the row's list too. Typing a number leaves the list to decide.
   const implied = new Set(rows.flatMap((row) => (open.has(keyOf(row)) && differences.listSettledBy(row)) || []));
@@ -124,7 +132,6 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
     },
     isOpen: (node) => differences.at(node).some(isOpen),
     countOpen: (nodes) => new Set(nodes.flatMap((node) => differences.at(node)).filter(isLeft)).size,
-    answersAt: (node) => differences.at(node).flatMap(({ values }) => values),
   };
   return { view, comparison, left: rows.filter(isLeft) };
 }

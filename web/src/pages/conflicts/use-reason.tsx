@@ -3,7 +3,7 @@ import { useMemo, useRef, useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { readFinalAnswers } from '../../components/answers/final-answer-tree';
 import { correctionsOf, withoutStaleQuotes, type Correction } from '../../rules/corrections';
-import { finalAnswers, openKeys, type Resolution, type Row } from '../../rules/resolution';
+import { finalAnswersWithCopies, openKeys, type Resolution, type Row } from '../../rules/resolution';
 import { copiesOf, withCopiesCorrected, type ResultCopy } from '../../rules/result-copies';
 import { FormTree, keyOf, type Question } from '../../rules/tree';
 import type { Action } from '../../ui/hooks';
@@ -39,7 +39,7 @@ export function useReason({ ids, questions, comparison: { rows, task } }: Opened
     // The server refuses this one, and names the open differences.
     if (openKeys(rows, resolution).size > 0) return send({ resolution });
     const published = await getPublished();
-    const tree = new FormTree(questions, finalAnswers(rows, resolution));
+    const tree = new FormTree(questions, finalAnswersWithCopies(questions, rows, resolution));
     const corrections = correctionsOf(tree, rows, published);
     if (corrections.length === 0) return send({ resolution });
     last.current ||= published?.queries[0]?.message ?? '';

@@ -29,10 +29,10 @@ export class AnswerSource {
 
   readonly read = (): Shown[] => (this.#offers ? this.#prerequisites : this.draft.allShown());
 
-  readonly write: Change = (place, value, notes, quotes) => {
+  readonly write: Change = (place, value, notes, quotes, marks) => {
     this.takePrerequisites();
     if (value === undefined) this.draft.withdraw(place);
-    else this.draft.answer(place, value, notes, quotes ?? []);
+    else this.draft.answer(place, value, notes, quotes ?? [], marks ?? null);
   };
 
   readonly batch = (edit: () => void): void => this.draft.batch(edit);

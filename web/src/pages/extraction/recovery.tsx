@@ -6,6 +6,7 @@ import { isWorkAtRisk, KEEP_TAB_OPEN } from '../../api/storage';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { answerErrors } from '../../components/answers/questions';
 import { RemovalText } from '../../components/answers/removal-text';
+import { remarksOf } from '../../rules/doubts';
 import { contentOf, FormTree, keyOf, quotedLabels, type Answer, type Question } from '../../rules/tree';
 import { LEFTOVERS_KEY, WAITING_KEY } from '../../components/answers/outline';
 import { Button } from '../../ui/controls';
@@ -23,7 +24,7 @@ const AnswerList = ({ tree, answers }: { tree: FormTree; answers: Answer[] }) =>
   <ul>
     {answers.map((answer) => (
       <li>
-        {tree.fullLabel(answer)}: <b>{tree.describe(answer)}</b> {answer.notes}
+        {tree.fullLabel(answer)}: <b>{tree.describe(answer)}</b> {remarksOf(answer)}
         {answer.quotes?.map(({ page, text }) => ` “${text}” (page ${page})`)}
       </li>
     ))}

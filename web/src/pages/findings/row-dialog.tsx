@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { explainStale } from '../../api/failure';
 import { useGet } from '../../api/query';
-import { COLUMN } from '../../rules/findings-columns';
 import { Button, Field, Form } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { Loaded } from '../../ui/layout';
@@ -131,7 +130,7 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
                   onChange={(text) => change({ studyCount: countOf(text) })}
                 />
                 <TextField
-                  label={table?.columns[COLUMN.size]?.replace(/ \(.*/, '') ?? 'Number studied'}
+                  label="Number studied"
                   kind="count"
                   value={row.participants}
                   onChange={(text) => change({ participants: countOf(text) })}

@@ -18,6 +18,7 @@ const MEASURES: Record<Measure, [string, Kind[]]> = {
   outcome: ['The outcome', ['unit', 'reference', 'choice', 'text']],
   time: ['The time point', ['unit', 'reference', 'choice', 'text', 'integer', 'decimal']],
   participants: ['The number of participants', NUMBER],
+  armSize: ['An arm’s n, for its results that have none', ['integer']],
   events: ['The number of participants with the event', ['integer']],
   mean: ['The mean', ['integer', 'decimal']],
   sd: ['The standard deviation (SD)', ['integer', 'decimal', 'series']],

@@ -33,7 +33,7 @@ export function StoppingCard({ ranking, stopping, onTarget, onClose }: Props) {
       </Field>
       <Note tone={canStop ? 'good' : 'info'}>
         <span>
-          {stopping.statement.replace(/\.$/, '')} ({pText(Number(stopping.pSinceArrival ?? stopping.p))}).
+          {stopping.statement} ({pText(Number(stopping.pSinceArrival ?? stopping.p))})
           {canStop && ranking.untouched > 0 && ` Stopping saves you ${untouched}, ${share}% of the screening.`}
         </span>
       </Note>

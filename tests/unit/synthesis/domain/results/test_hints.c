@@ -148,7 +148,8 @@ START_TEST(a_printed_percentage_is_compared_with_n) {
                  {"5 (", "5", "60", false}};
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
         struct evd_quote quote = {.text = evd_text_from(cases[i].printed)};
-        const struct evd_annotation_revision revisions[] = {{.quotes = {&quote, 1}}, {.notes = quote.text}};
+        const struct evd_annotation_revision revisions[] = {
+            {.quotes = {&quote, 1}}, {.notes = quote.text, .marks = &(struct evd_answer_marks){0}}};
         const struct evd_reported reported = {.values = {[EVD_MEASURE_PARTICIPANTS] = evd_text_from(cases[i].size)}};
         for (size_t at = 0; at < 2; at++) {
             const struct evd_dataset_answer answer = {.revision = &revisions[at]};
@@ -156,7 +157,8 @@ START_TEST(a_printed_percentage_is_compared_with_n) {
                                               .reported = &reported,
                                               .answer = &answer,
                                               .value = evd_text_from(cases[i].count)};
-            const enum evd_hint expected = cases[i].differs ? EVD_HINT_OTHER_SHARE : EVD_NO_HINT;
+            const enum evd_hint expected =
+                cases[i].differs && at == 0 ? EVD_HINT_OTHER_SHARE : EVD_NO_HINT; /* a note is not read */
             ck_assert_msg(evd_hint_of_result(&result, &arena) == expected, "case %zu", i);
         }
     }

@@ -1,16 +1,16 @@
 // The three places that take numbers: a table, a series and a single answer. Pure.
 import type { Schemas } from '@evidenced/client';
-import { doubtsIn, withDoubts } from '../../../rules/doubts';
+import { isArmSize, isCopy } from '../../../rules/arm-copies';
+import { doubtsOf, withDoubts } from '../../../rules/doubts';
 import { readNumber } from '../../../rules/numbers';
-import { withPercentage } from '../../../rules/percentage-note';
 import { Refusal } from '../../../rules/printed/doubt';
 import { saysNotReported, type Fill, type RowNames, type TargetRow } from '../../../rules/printed/fill';
 import { amountOf } from '../../../rules/printed/statements';
 import { tokensOf } from '../../../rules/printed/tokens';
 import { mergeQuotes, type Quote } from '../../../rules/quote';
 import { keyOf, placeOf, type Edit, type FormTree, type Node, type Question } from '../../../rules/tree';
-import { isCopy, offeredSize, withoutCopyNote } from '../table/arm-size';
-import { answerIn, editsFor, isNumeric, numericValue, unreportedList, type Entry, type Row } from '../table/cells';
+import { offeredSize } from '../table/arm-size';
+import { editsFor, isNumeric, numericValue, unreportedList, type Entry, type Row } from '../table/cells';
 
 export type Point = Schemas['AnswerPoint'];
 
@@ -54,19 +54,21 @@ export function tableTarget(tree: FormTree, table: (Row & RowNames)[], start: No
   ): Entry {
     const node = numbers[row]![column]!;
     if (saysNotReported(text) && !unreportedList(rows[row]!, node.question)) throw cannotBeUnreported();
-    const [old, value] = [answerIn(tree, rows[row]!, node), numericValue(node.question, text)];
+    const [old, value] = [tree.answerAt(placeOf(node)), numericValue(node.question, text)];
     const isQuoted = percent && quotes?.some((quote) => quote.text.includes(percent));
-    const note = withPercentage(withoutCopyNote(withDoubts(old?.notes)), text, isQuoted ? undefined : percent);
-    if (sum) return { node, value, notes: withDoubts(note ?? `Sum of ${sum}`, doubts), quotes: [] };
+    // The daemon checks the percentage against n, and finds it in a quote by itself.
+    const marks = withDoubts({ percent: isQuoted ? undefined : percent?.replace(/\D+/, '.') }, doubts);
+    if (sum) return { node, value, notes: old?.notes ?? `Sum of ${sum}`, quotes: [], marks };
     const keepsQuotes = !isCopy(old) && (!quotes || (quotes.length === 0 && old?.value === value));
-    return { node, value, notes: withDoubts(note, doubts), quotes: keepsQuotes ? old?.quotes : quotes };
+    return { node, value, notes: old?.notes ?? null, quotes: keepsQuotes ? old?.quotes : quotes, marks };
   }
   function columnOf(row: Row, node: Node): TargetRow['columns'][number] {
     const { measures } = node.question;
-    const own = answerIn(tree, row, node);
+    const own = tree.answerAt(placeOf(node));
     const offered = own && !isCopy(own) ? undefined : offeredSize(tree, row, node);
     return {
       ...node.question,
+      measures: isArmSize(node.question) ? 'participants' : measures,
       value: (own ?? offered)?.value.toString(),
       isOfArm: Boolean(offered),
       estimateType: measures === 'estimate' ? settingAt(tree, node, 'estimateType') : undefined,
@@ -138,8 +140,10 @@ export function seriesTarget(tree: FormTree, node: Node, first: number, at: numb
       const quotes = mergeQuotes([[...kept, ...(added ?? [])]]);
       if (added?.some(({ text }) => !quotes.some((quote) => quote.text === text)))
         warnings.push(`The quote was not added: the limit is ${quotes.length}.`);
-      const doubts = new Set([...doubtsIn(old?.notes), ...cells.flatMap((cell) => cell.doubts ?? [])]);
-      return [{ ...placeOf(node), value: points, notes: withDoubts(old?.notes, [...doubts]), quotes }];
+      const doubts = [...doubtsOf(old), ...cells.flatMap((cell) => cell.doubts ?? [])];
+      return [
+        { ...placeOf(node), value: points, notes: old?.notes ?? null, quotes, marks: withDoubts(old?.marks, doubts) },
+      ];
     },
   };
 }

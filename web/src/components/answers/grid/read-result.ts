@@ -13,7 +13,7 @@ import { withPassage } from '../../../rules/quote';
 import { keyOf, placeOf, type Edit, type FormTree, type Node } from '../../../rules/tree';
 import { tableTarget } from '../fill/targets';
 import type { ResultRow } from '../outcomes/outcome';
-import { isCopy } from '../table/arm-size';
+import { isCopy } from '../../../rules/arm-copies';
 import { isNumeric, numericValue, readCell, type Row } from '../table/cells';
 
 /** What a cell of the grid would do. It fills nothing while it has a doubt or a problem. */

@@ -3,8 +3,8 @@ import { useMemo } from 'preact/hooks';
 import { needsAttention, type NodeProps } from '../editor';
 import { QuestionBlock } from '../question-block';
 import { AnswerTable } from '../table/answer-table';
-import { ARM_SIZE, armSize, hasArmSizes, isCopy } from '../table/arm-size';
 import { columnsOf, isNumeric, type Row } from '../table/cells';
+import { isArmSize } from '../../../rules/arm-copies';
 import { keyOf, type FormTree, type Node, type Question } from '../../../rules/tree';
 import { TABLES_TOPIC, useTopic } from '../use-form';
 import { ArmOutcomes } from './arm-outcomes';
@@ -33,15 +33,13 @@ export function Arms({ node, editor }: NodeProps) {
   const controls = elements.filter(({ children }) =>
     children.some((child) => child.question === control && child.answer?.value),
   );
-  const asksSize = hasArmSizes(tree, question) && (!readOnly || elements.some(({ answer }) => armSize(tree, answer)));
   const rows: ResultRow[] = elements.map(({ answer, children }) => ({
     key: keyOf(answer),
     label: nameOf(answer),
     arm: nameOf(answer),
     instance: answer,
-    // A result's own n is a difference of its own.
-    settlesSize: (cell) => editor.comparison?.answersAt(cell).every(isCopy) ?? true,
-    nodes: asksSize ? [...children, { question: ARM_SIZE, path: answer.path!, elements: [] }] : children,
+    makesNoCopies: Boolean(editor.comparison),
+    nodes: children,
   }));
   // With one control, there is no doubt what an arm is compared with.
   const isNeeded = (child: Node) =>
@@ -49,9 +47,10 @@ export function Arms({ node, editor }: NodeProps) {
     controls.length > 1 ||
     Boolean(child.answer) ||
     needsAttention(editor, child);
+  const isBlankSize = (child: Node) => readOnly && isArmSize(child.question) && !child.answer;
 
   function rename({ instance }: Row, value: string) {
-    if (instance) form.change(instance, value, instance.notes, instance.quotes);
+    if (instance) form.change(instance, value, instance.notes, instance.quotes, instance.marks);
     else
       form.apply([{ ...next, value }, ...(control ? [{ question: control.id, path: next.path, value: false }] : [])]);
   }
@@ -70,10 +69,7 @@ export function Arms({ node, editor }: NodeProps) {
       <AnswerTable
         label={question.label}
         headings={{ row: 'Name' }}
-        columns={[
-          ...(asksSize && rows[0] ? [ARM_SIZE] : []),
-          ...columnsOf(tree, rows, (child) => isColumn(child) && isNeeded(child)),
-        ]}
+        columns={columnsOf(tree, rows, (child) => isColumn(child) && isNeeded(child) && !isBlankSize(child))}
         groups={[{ key: '', rows: readOnly ? rows : [...rows, { key: keyOf(next), label: 'Add an arm', nodes: [] }] }]}
         headOf={readOnly ? ({ label }) => <span>{label}</span> : nameInput}
         dependentsOf={(arm) => resultsOf(form.tree, arm)}

@@ -1,6 +1,7 @@
 // Forms in which each arm has its own list of results. Results of one name are shown as one outcome. Pure.
 import { isGrid } from '../rows';
 import { columnsOf } from '../table/cells';
+import { remarksOf } from '../../../rules/doubts';
 import { compareTimes } from '../../../rules/time-order';
 import {
   compareInstances,
@@ -57,7 +58,7 @@ const timeName = (result: Instance) => String(timeNode(result)?.answer?.value ??
 /** Choices that decide the columns, such as SD or SE, while all results have the same plain answer. */
 function sharedChoices(tree: FormTree, results: Result[], needsAttention: NeedsAttention): Node[][] {
   const all = tree.inside(results[0]!.answer.question);
-  const isPlain = (node: Node) => !needsAttention(node) && !node.answer?.notes && !node.answer?.quotes?.length;
+  const isPlain = (node: Node) => !needsAttention(node) && !remarksOf(node.answer) && !node.answer?.quotes?.length;
   return all
     .filter(
       ({ id, kind, parent }) => kind === 'choice' && !parent && all.some((other) => other.parent?.questionId === id),
@@ -122,7 +123,7 @@ function outcomeOf(
     .sort((a, b) => compareTimes(a.name, b.name));
   const isColumn = (node: Node) =>
     node.question === time
-      ? needsAttention(node) || Boolean(node.answer?.notes || node.answer?.quotes?.length)
+      ? needsAttention(node) || Boolean(remarksOf(node.answer) || node.answer?.quotes?.length)
       : !shared.some(([first]) => first!.question === node.question);
   return {
     key,

@@ -71,7 +71,7 @@ export function OutcomeTable({ outcome, taken, editor, onPerRow, onSubgroups }: 
           time: time.name,
           outcome: name,
           allOutcomes: taken,
-          needsOwnSize: Boolean(editor.comparison),
+          makesNoCopies: Boolean(editor.comparison),
         })),
       head: subgroup ? (
         <SubgroupHead name={subgroup} time={time} outcome={outcome} editor={editor} onSubgroups={onSubgroups} />

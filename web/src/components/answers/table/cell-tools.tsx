@@ -1,5 +1,6 @@
 // The note, quotes and actions of the current cell, and the result of the last fill.
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { isCopy } from '../../../rules/arm-copies';
 import type { Edit } from '../../../rules/tree';
 import { QuoteField } from '../../quotes/quote-field';
 import { useRedraw, useWindowEvent } from '../../../ui/hooks';
@@ -7,8 +8,8 @@ import { onSelectPassage } from '../../viewer/passage';
 import { canFill, FillButton } from '../fill/fill-button';
 import { FillStatus } from '../fill/fill-status';
 import { useTopic, type LiveForm } from '../use-form';
-import { copyOf, isCopy, offeredSize } from './arm-size';
-import { editsFor, NOT_REPORTED, noteEdits, readCell, unreportedList, type Entry } from './cells';
+import { copyOf, offeredSize } from './arm-size';
+import { editsFor, followingEdits, NOT_REPORTED, readCell, unreportedList, type Entry } from './cells';
 import { CURSOR_TOPIC, type CellHandle } from './cursor';
 import { focusIn } from './focus';
 
@@ -30,8 +31,9 @@ function CurrentCell({ form, cell }: { form: LiveForm; cell: CellHandle }) {
   }
 
   function annotate(notes: Edit['notes'], quotes: Edit['quotes']) {
-    for (const edit of noteEdits(form.tree, row, node, notes, quotes))
-      form.change(edit, edit.value, edit.notes, edit.quotes);
+    const own = { ...readCell(form.tree, row, node).answer!, notes, quotes };
+    for (const edit of [own, ...followingEdits(form.tree, row, [own])])
+      form.change(edit, edit.value, edit.notes, edit.quotes, edit.marks);
   }
 
   useWindowEvent('keydown', (event) => {
@@ -50,6 +52,7 @@ function CurrentCell({ form, cell }: { form: LiveForm; cell: CellHandle }) {
       <small class="cell-name">
         {row.label}: <b>{node.question.label}</b> {node.question.help}
       </small>
+      {answer?.marks?.percent && <small>Printed as {answer.marks.percent}%</small>}
       {answer && (
         <textarea
           rows={1}

@@ -1,13 +1,14 @@
 // One answer in a table. Its note and quotes are marks here, and are edited in the cell tools.
 import { useId, useRef } from 'preact/hooks';
-import { doubtsIn, withDoubts } from '../../../rules/doubts';
+import { isCopy } from '../../../rules/arm-copies';
+import { doubtsOf } from '../../../rules/doubts';
 import type { Editor } from '../editor';
 import { Input } from '../inputs';
 import { Messages } from '../messages';
 import { keyOf, placeOf, type Value } from '../../../rules/tree';
 import { useTopic } from '../use-form';
-import { COPY_NOTE, isCopy, offeredSize, withoutCopyNote } from './arm-size';
-import { answerIn, editsFor, readCell, unreportedList } from './cells';
+import { offeredSize } from './arm-size';
+import { editsFor, readCell, unreportedList } from './cells';
 import type { CellPosition } from './cursor';
 import { useCell } from './use-cell';
 
@@ -27,18 +28,19 @@ export function Cell({ editor, ...position }: CellPosition & { editor: Editor })
   // Retyping a value withdraws the answer for a moment, which must not cost its note and quotes.
   const last = useRef(node.answer);
   const offered = value === undefined ? offeredSize(form.tree, row, node) : undefined;
-  const note = withoutCopyNote(withDoubts(answer?.notes));
-  const [doubt] = doubtsIn(answer?.notes);
+  const note = answer?.notes;
+  const [doubt] = doubtsOf(answer);
   const states = { invalid, filled: form.cursor.wasFilled(key), doubted: doubt, inherited: offered ?? isCopy(answer) };
 
   function change(next: Value | undefined) {
     last.current =
-      answerIn(form.tree, row, node) ?? (last.current && keyOf(last.current) === key ? last.current : undefined);
+      form.tree.answerAt(placeOf(node)) ?? (last.current && keyOf(last.current) === key ? last.current : undefined);
     // Typing settles the cell's doubts, and a result's own n does not rest on the arm's quote.
     const old = isCopy(last.current) ? [] : last.current?.quotes;
     const quotes = next === undefined ? undefined : form.cursor.takeQuotes(key, old);
-    const entry = { node, value: next, notes: withoutCopyNote(withDoubts(last.current?.notes)), quotes };
-    for (const edit of editsFor(form.tree, row, [entry])) form.change(edit, edit.value, edit.notes, edit.quotes);
+    const entry = { node, value: next, notes: last.current?.notes ?? null, quotes };
+    for (const edit of editsFor(form.tree, row, [entry]))
+      form.change(edit, edit.value, edit.notes, edit.quotes, edit.marks);
   }
 
   return (
@@ -49,6 +51,7 @@ export function Cell({ editor, ...position }: CellPosition & { editor: Editor })
       aria-describedby={id}
       data-cell={key}
       data-question={question.id}
+      data-measures={question.measures}
       tabIndex={-1}
       {...(!readOnly && handlers)}
     >
@@ -56,7 +59,7 @@ export function Cell({ editor, ...position }: CellPosition & { editor: Editor })
       <div
         class="value"
         data-offered={readOnly ? undefined : offered?.value}
-        title={states.inherited ? COPY_NOTE : undefined}
+        title={states.inherited ? 'The arm’s n' : undefined}
       >
         {readOnly ? (
           <span>{node.answer ? form.tree.describe(node.answer) : String(value ?? '')}</span>

@@ -1,5 +1,6 @@
 // The rows of a table of answers, and the edits that entering values into their cells makes. Pure.
 import type { Place } from '@evidenced/client';
+import { isArmSize } from '../../../rules/arm-copies';
 import { saysNotReported } from '../../../rules/printed/fill';
 import { readEntered } from '../../../rules/spelt-numbers';
 import {
@@ -12,7 +13,7 @@ import {
   type Question,
   type Value,
 } from '../../../rules/tree';
-import { ARM_SIZE, armSize, armSizeEdits, copyEdits } from './arm-size';
+import { copyEdits, resultSizeEdits } from './arm-size';
 
 export const NOT_REPORTED = 'NR';
 
@@ -24,10 +25,8 @@ export type Row = {
   instance?: Answer;
   /** What creates the instance, while there is none. */
   creation?: Edit[];
-  /** It takes no n from its arm by itself, since that could settle a difference between reviewers unseen. */
-  needsOwnSize?: boolean;
-  /** For an arm in a comparison: whether its n may settle this n of a result. */
-  settlesSize?: (cell: Node) => boolean;
+  /** In a comparison, typing writes no copy of an arm's n, since that could settle a difference unseen. */
+  makesNoCopies?: boolean;
 };
 
 export type Entry = Omit<Edit, keyof Place> & { node: Node };
@@ -49,13 +48,9 @@ export const unreportedList = (row: Row, { measures }: Question): Node | undefin
 
 const itemsOf = (answer?: Answer): string[] => [answer?.value ?? []].flat().map(String);
 
-/** The answer of the cell itself. */
-export const answerIn = (tree: FormTree, row: Row, node: Node): Answer | undefined =>
-  node.question === ARM_SIZE ? armSize(tree, row.instance!) : tree.answerAt(placeOf(node));
-
 /** What a cell shows, and the answer that has its note and quotes. */
 export function readCell(tree: FormTree, row: Row, node: Node): { value?: Value; answer?: Answer } {
-  const own = answerIn(tree, row, node);
+  const own = tree.answerAt(placeOf(node));
   if (own) return { value: own.value, answer: own };
   const list = unreportedList(row, node.question);
   const answer = list && tree.answerAt(placeOf(list));
@@ -65,16 +60,6 @@ export function readCell(tree: FormTree, row: Row, node: Node): { value?: Value;
 /** A number and "not reported" replace each other. A row with a number gets its arm's n. */
 export function editsFor(tree: FormTree, row: Row, entries: Entry[]): Edit[] {
   if (row.creation && entries.every(({ value }) => value === undefined)) return [];
-  const size = entries.find(({ node }) => node.question === ARM_SIZE);
-  if (size)
-    return [
-      ...armSizeEdits(tree, row.instance!, size.value, size.quotes, size.notes, row.settlesSize),
-      ...editsFor(
-        tree,
-        row,
-        entries.filter((entry) => entry !== size),
-      ),
-    ];
   if (entries.length === 0) return [];
   const list = entries.map(({ node }) => unreportedList(row, node.question)).find(Boolean);
   const before = list && tree.answerAt(placeOf(list));
@@ -87,15 +72,13 @@ export function editsFor(tree: FormTree, row: Row, entries: Entry[]): Edit[] {
   const value = [...unreported];
   if (list && value.join() !== itemsOf(before).join())
     edits.push({ ...before, ...placeOf(list), value: value.length > 0 ? value.sort() : undefined });
-  return [...(row.creation ?? []), ...edits, ...copyEdits(tree, row, edits)];
+  return [...(row.creation ?? []), ...edits, ...copyEdits(tree, row, edits), ...followingEdits(tree, row, edits)];
 }
 
-/** Changes the note and the quotes of what a cell shows. */
-export function noteEdits(tree: FormTree, row: Row, node: Node, notes: Edit['notes'], quotes: Edit['quotes']): Edit[] {
-  const answer = readCell(tree, row, node).answer!;
-  return node.question === ARM_SIZE
-    ? armSizeEdits(tree, row.instance!, answer.value, quotes, notes, row.settlesSize)
-    : [{ ...answer, notes, quotes }];
+/** If the edits are of an arm's n, what they do to its results. */
+export function followingEdits(tree: FormTree, { instance, makesNoCopies }: Row, edits: Edit[]): Edit[] {
+  const size = edits.find(({ question }) => isArmSize(tree.questions.get(question)!));
+  return size && instance && !makesNoCopies ? resultSizeEdits(tree, instance, size) : [];
 }
 
 /** The questions that any of the rows asks, in the form's order. */

@@ -1,10 +1,8 @@
 // Moving the focus by cell.
-import { ARM_SIZE } from './arm-size';
-
 const CONTROLS = 'input, select, textarea, summary, .remove';
 const NUMBERS = '.number input';
 /** Arms are named one after the other, and get their n later. */
-const NUMBERS_AFTER_NAME = `td:not([data-column="${ARM_SIZE.id}"]) ${NUMBERS}`;
+const NUMBERS_AFTER_NAME = `td:not(:has([data-measures="armSize"])) ${NUMBERS}`;
 
 export function focusIn(scope: Element | null | undefined, selector = CONTROLS): boolean {
   const control = scope?.matches(selector) ? scope : scope?.querySelector(selector);

@@ -1,10 +1,10 @@
 // The open doubts of a row's cells, each with the button that settles it.
 import { useLayoutEffect } from 'preact/hooks';
-import { doubtsIn, withoutDoubt } from '../../../rules/doubts';
+import { doubtsOf, withoutDoubt } from '../../../rules/doubts';
 import { groupBy, keyOf, placeOf } from '../../../rules/tree';
 import { useRedraw } from '../../../ui/hooks';
 import type { Editor } from '../editor';
-import { noteEdits, readCell, type Row } from './cells';
+import { readCell, type Row } from './cells';
 import { focusIn } from './focus';
 
 type Props = { row: Row; editor: Editor };
@@ -16,18 +16,19 @@ export function RowDoubts({ row, editor: { form, readOnly } }: Props) {
     const ends = keys.map((key) => form.subscribe(key, redraw));
     return () => ends.forEach((end) => end());
   }, [keys.join()]);
-  const found = row.nodes.flatMap((node) =>
-    doubtsIn(readCell(form.tree, row, node).answer?.notes).map((text) => ({ node, text })),
-  );
+  const answers = [
+    ...row.nodes.map((node) => readCell(form.tree, row, node).answer),
+    row.instance && form.tree.answerAt(row.instance),
+  ];
+  const found = [...new Set(answers)].flatMap((answer) => doubtsOf(answer).map((text) => ({ answer: answer!, text })));
+  const labelOf = (cells: typeof found) =>
+    [row.label, cells.map(({ answer }) => form.tree.questions.get(answer.question)!.label).join(', ')]
+      .filter(Boolean)
+      .join(': ');
 
   function settle(cells: typeof found) {
-    focusIn(document.querySelector(`[data-cell="${CSS.escape(keyOf(placeOf(cells[0]!.node)))}"]`));
-    form.apply(
-      cells.flatMap(({ node, text }) => {
-        const { notes, quotes } = readCell(form.tree, row, node).answer!;
-        return noteEdits(form.tree, row, node, withoutDoubt(notes, text), quotes);
-      }),
-    );
+    focusIn(document.querySelector(`[data-cell="${CSS.escape(keyOf(cells[0]!.answer))}"]`));
+    form.apply(cells.map(({ answer, text }) => ({ ...answer, marks: withoutDoubt(answer, text) })));
   }
 
   return (
@@ -35,13 +36,14 @@ export function RowDoubts({ row, editor: { form, readOnly } }: Props) {
       {[...groupBy(found, ({ text }) => text)].map(([text, cells]) => (
         <p key={text} class="doubt">
           <span>
-            <b>
-              {row.label}: {cells.map(({ node }) => node.question.label).join(', ')}.
-            </b>{' '}
-            {text}
+            <b>{labelOf(cells)}.</b> {text}
           </span>
           {!readOnly && (
-            <button type="button" aria-label={`Checked: ${row.label}. ${text}`} onClick={() => settle(cells)}>
+            <button
+              type="button"
+              aria-label={`Checked: ${row.label || labelOf(cells)}. ${text}`}
+              onClick={() => settle(cells)}
+            >
               Checked
             </button>
           )}

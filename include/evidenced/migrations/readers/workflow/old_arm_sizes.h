@@ -1,0 +1,28 @@
+/* The arms' n of answers from before their form asked for it. readers/old_notes.h says where they were stored. */
+#ifndef EVIDENCED_MIGRATIONS_READERS_OLD_ARM_SIZES_H
+#define EVIDENCED_MIGRATIONS_READERS_OLD_ARM_SIZES_H
+
+#include "evidenced/migrations/readers/old_notes.h"
+#include "evidenced/workflow/answers.h"
+
+/**
+ * The answers of a session version, followed by an n for each arm if the published form asks for it.
+ *
+ * answers    read, but not yet checked. If they are damaged, the list is empty
+ */
+struct evd_revision_list evd_old_session_sizes_read(struct evd_call *call,
+                                                    const struct evd_form_session_version *version,
+                                                    const struct evd_answers *answers);
+
+/** Likewise for final answers. */
+struct evd_revision_list evd_old_gold_sizes_read(struct evd_call *call, const struct evd_gold_snapshot *gold,
+                                                 const struct evd_answers *answers);
+
+/**
+ * The changes that a Save stores if it is the session's first under a `definition` that asks for an arm's n: the
+ * request's, followed by each n that the reviewer was shown and has left as it was. Borrows `given`.
+ */
+struct evd_draft_content evd_old_sizes_add(struct evd_call *call, const struct evd_pin_map *base,
+                                           const struct evd_definition *definition, struct evd_draft_content given);
+
+#endif

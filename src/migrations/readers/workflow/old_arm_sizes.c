@@ -1,0 +1,94 @@
+/* Needed for answers that releases up to 0.9.0 stored. */
+#include "evidenced/migrations/readers/workflow/old_arm_sizes.h"
+
+#include "evidenced/domain/forms/arm_size.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+
+static struct evd_revision_list list_of_answers(const struct evd_answers *answers) {
+    return evd_answers_are_whole(answers) ? (struct evd_revision_list){answers->revisions, answers->pins.count}
+                                          : (struct evd_revision_list){0};
+}
+
+/* `answered_seq` is a form version that must not ask for an arm's n, or 0. */
+static struct evd_revision_list read_with_sizes(struct evd_call *call, evd_uuid form_id, int64_t answered_seq,
+                                                struct evd_revision_list answers) {
+    const struct evd_form *form;
+    const struct evd_form_version *published, *answered = NULL;
+    if (!evd_old_notes_may_give_size(answers)) return answers;
+    EVD_WANT(call, FORM, form_id, &form);
+    evd_reader_fetch(call);
+    if (form == NULL || form->published_seq == answered_seq) return answers;
+    EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form_id, form->published_seq), &published);
+    if (answered_seq > 0)
+        EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form_id, answered_seq), &answered);
+    evd_reader_fetch(call);
+    if (published == NULL ||
+        (answered != NULL && evd_questions_ask_arm_size(answered->questions.items, answered->questions.count)))
+        return answers;
+    return evd_old_notes_read(answers, evd_definition_compile(published, evd_call_arena(call)), true,
+                              evd_call_arena(call));
+}
+
+struct evd_revision_list evd_old_session_sizes_read(struct evd_call *call,
+                                                    const struct evd_form_session_version *version,
+                                                    const struct evd_answers *answers) {
+    const struct evd_revision_list stored = list_of_answers(answers);
+    return version->has_arm_sizes ? stored : read_with_sizes(call, version->form, 0, stored);
+}
+
+struct evd_revision_list evd_old_gold_sizes_read(struct evd_call *call, const struct evd_gold_snapshot *gold,
+                                                 const struct evd_answers *answers) {
+    return read_with_sizes(call, gold->form, gold->form_version, list_of_answers(answers));
+}
+
+/* Is it withdrawn itself, or with an element above it? */
+static bool is_size_withdrawn(const struct evd_answer *size, const struct evd_draft_content *given,
+                              struct evd_arena *arena) {
+    const evd_uuid context = evd_context_of(size);
+    for (size_t i = 0; i < given->withdrawn.count; i++) {
+        const struct evd_answer_place *place = &given->withdrawn.items[i];
+        if (evd_uuid_equal(evd_answer_context(place->question, place->path.items, place->path.count), context))
+            return true;
+    }
+    return evd_answers_below(size, 1, given->withdrawn.items, given->withdrawn.count, arena)[0];
+}
+
+static struct evd_answer_change *find_size_change(const struct evd_answer *size, const struct evd_draft_content *all) {
+    for (size_t i = 0; i < all->answers.count; i++) {
+        struct evd_answer_change *change = &all->answers.items[i];
+        if (evd_text_equal(change->question, size->question) &&
+            evd_uuid_equal(evd_answer_context(change->question, change->path.items, change->path.count),
+                           evd_context_of(size)))
+            return change;
+    }
+    return NULL;
+}
+
+struct evd_draft_content evd_old_sizes_add(struct evd_call *call, const struct evd_pin_map *base,
+                                           const struct evd_definition *definition, struct evd_draft_content given) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_answers answers = {.map = base};
+    evd_answers_read(call, &answers);
+    const struct evd_revision_list stored = list_of_answers(&answers),
+                                   read = evd_old_notes_read(stored, definition, true, arena);
+    if (read.count == stored.count) return given;
+    struct evd_draft_content all = given;
+    all.answers.items = EVD_ARRAY_COPY(arena, given.answers.items, given.answers.count, read.count - stored.count);
+    for (size_t i = stored.count; i < read.count; i++) {
+        const struct evd_annotation_revision *shown = read.items[i];
+        const struct evd_answer size = {
+            .question = shown->question, .path = shown->path.items, .path_count = shown->path.count};
+        struct evd_answer_change *change = find_size_change(&size, &all);
+        /* The client names the revision that it was shown, which is the arm's. */
+        if (change != NULL && evd_uuid_equal(change->base_revision, shown->base.id))
+            change->base_revision = evd_uuid_nil();
+        if (change != NULL || is_size_withdrawn(&size, &given, arena)) continue;
+        all.answers.items[all.answers.count++] =
+            (struct evd_answer_change){.question = shown->question,
+                                       .path = {shown->path.items, shown->path.count},
+                                       .value = shown->value,
+                                       .quotes = EVD_QUOTES_INIT(shown->quotes)};
+    }
+    return all;
+}
