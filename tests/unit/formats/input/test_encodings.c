@@ -1,4 +1,5 @@
 #include "../../../support/test.h"
+#include "evidenced/base/arena.h"
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/formats/table.h"
