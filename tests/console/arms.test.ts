@@ -87,6 +87,7 @@ story('swapped numbers under other names are differences, with a hint', async ()
   await sees(page, 'The arms may be swapped: your “Drug” has the numbers of Ben’s “Control”');
   const marked = page.locator('.candidate', { hasText: 'Marked as the control' }).locator('b');
   assert.deepEqual(await marked.allInnerTexts(), ['Placebo', 'Control']);
+  await sees(page, '1 year · Control or Placebo · Events');
   await audit(page, 'swapped-arms');
   await pairAs(page, 'Drug');
   await page.locator('.difference.pairing').waitFor({ state: 'detached' });
@@ -128,8 +129,9 @@ story('Finalise refuses 10 events of 8 at the field, and asks about another impo
 
   const other = await show(ada, 1);
   await other.getByRole('button', { name: 'Finalise', exact: true }).click();
-  await sees(other.getByRole('dialog'), '1 number cannot be right');
-  await sees(other.getByRole('dialog'), 'This is outside its confidence interval.');
+  await sees(other.getByRole('alertdialog'), '1 number cannot be right');
+  await sees(other.getByRole('alertdialog'), 'This is outside its confidence interval.');
+  await audit(other, 'impossible-number');
 });
 
 story('a comparison names who holds it, and is free once she leaves it or closes her tab', async () => {

@@ -9,7 +9,7 @@ import { flatten, outcomeTables } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { asksBeforeClosing, audit, click, failRequests, sees, textbox, visit } from './browser.js';
-import { clickInMenu, pairAs } from './comparisons.js';
+import { clickInMenu } from './comparisons.js';
 import { giveReason, submitCorrection } from './reasons.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { studyTab } from './study_page.js';
@@ -272,7 +272,8 @@ story('a corrected number stays when a reviewer renames its arm, whichever name 
     await made.finalise({ from: '31', value: '13', reason: 'Swapped digits.' });
     await made.change('arm', 'Aspirin', 'Drug');
     const page = await open(review.admin, `/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
-    await pairAs(page, name);
+    await sees(page, '1 difference left');
+    await page.locator('.difference.name > .candidate', { hasText: name }).click();
     await sees(page, 'No differences left');
     await click(page, 'Finalise');
     if (name === 'Aspirin') {

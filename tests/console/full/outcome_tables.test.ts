@@ -56,10 +56,12 @@ story('two arms at two times take 18 actions and their pairing 2, and a correcti
   const publish = () => submit(page, 'Finalise').then(() => sees(page, 'No extractions are waiting'));
   await sees(page.locator('.difference.pairing', { hasText: 'ASA' }), '12.1 (3.4), n = 40');
   await audit(page, 'table-pairing');
-  await click(page, 'Pair them all');
+  await page.locator('.difference.pairing > .candidate', { hasText: 'Aspirin' }).click();
+  await page.locator('.difference.pairing').waitFor({ state: 'detached' });
+  await page.locator('.undecided > .candidate', { hasText: 'Placebo' }).click();
   await sees(page, 'No differences left');
   await publish();
-  assert.equal(await actions(), 2);
+  assert.equal(await actions(), 3);
   assert.deepEqual(await effects(...COLUMNS), effectsWith(40));
 
   await bens.correct('44');

@@ -39,6 +39,14 @@ export class ComparedArms {
     return this.#arms.some((arm) => arm.row === row && arm.isControl && (candidate ?? arm.candidate) === arm.candidate);
   }
 
+  /** A result's title has the id of an arm whose name is not chosen yet. This gives it the reviewers' names instead. */
+  withNames(title: string): string {
+    return [...new Set(this.#arms.map(({ row }) => row))].reduce((text, row) => {
+      const names = [...new Set(row.values.map(({ value }) => String(value)))].sort().join(' or ');
+      return text.replace(elementOf(row)!, () => names);
+    }, title);
+  }
+
   /** At most one for each list of arms. */
   swaps(): Swap[] {
     const results = this.#resultsByArm();

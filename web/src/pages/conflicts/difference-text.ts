@@ -7,11 +7,14 @@ import type { Reconciling } from './reconciling';
 const NOUNS: Record<string, string> = { arm: 'arm', outcome: 'outcome', time: 'time point' };
 
 /** `label` is the whole in one line, as the form names the same answer. */
-export function headingOf(difference: Difference, { differences, form }: Reconciling) {
+export function headingOf(difference: Difference, { differences, arms, form }: Reconciling) {
   const row = firstRow(difference);
   const { label: question, measures = '' } = form.tree.questions.get(row.question)!;
   // Instances go by the names that were chosen for them.
-  const names = form.tree.titlesOn(row.path ?? []).filter((name) => name && name !== NO_TIME);
+  const names = form.tree
+    .titlesOn(row.path ?? [])
+    .filter((name) => name && name !== NO_TIME)
+    .map((name) => arms.withNames(name));
   if (difference.kind === 'answer' || difference.kind === 'wording') {
     const shared = differences.sharedBy(difference.groups[0]!, form.tree) ?? names;
     const [title = question, ...rest] = shared;

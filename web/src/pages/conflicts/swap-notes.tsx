@@ -14,8 +14,8 @@ export function SwapNotes({ view: { arms, differences } }: { view: Reconciling }
         const own = treated[1].candidate === differences.own ? 1 : 0;
         return (
           <Note key={keyOf(treated[0].row)} tone="warn">
-            The arms may be swapped: {named(treated[own])} has the numbers of {named(control[1 - own]!)}, which is the
-            control. Check in the paper which arm they belong to.
+            The arms may be swapped: {named(treated[own])} has the numbers of {named(control[1 - own]!)}. Check the
+            paper.
           </Note>
         );
       })}
