@@ -1,8 +1,7 @@
 /*
  * The standing scenario for arms. Two reviewers rename, correct, exchange, remove and add the arms of finalised trials,
- * alone or both alike, and a reconciler pairs what is left apart. After each step the plot must have the events of
- * exactly those final arms that descend from a sorted one, and each comparison must keep the arms together that were
- * one.
+ * alone or both alike, and a reconciler pairs what is left apart. After each step the plot must have the final events
+ * of each trial whose arms all descend from sorted ones, and a comparison must keep the arms together that were one.
  */
 #include "standing.h"
 
@@ -337,8 +336,12 @@ static void check_plot(struct arms_model *model) {
     for (unsigned study = 0; study < TRIALS; study++) {
         const struct final_arm *final = model->trials[study].final;
         unsigned sum = 0;
-        for (unsigned role = CONTROL + 1; role < ROLES; role++)
-            sum += final[role].is_sorted && final[CONTROL].is_sorted ? final[role].events : 0;
+        bool waits = false; /* for an arm that descends from no sorted one */
+        for (unsigned role = 0; role < ROLES; role++) {
+            sum += role == CONTROL ? 0 : final[role].events;
+            waits |= final[role].exists && !final[role].is_sorted;
+        }
+        if (waits) sum = 0;
         const unsigned compared = sum == 0 ? 0 : final[CONTROL].events;
         CHAIN_EXPECT(chain, treated[study] == sum && control[study] == compared,
                      "the plot has %u against %u events for study %u, not %u against %u", treated[study],
@@ -383,12 +386,14 @@ static void add_trial(struct arms_model *model, unsigned study) {
 
 /* All first names are sorted, as the control or as one intervention. */
 static void add_analysis(struct chain *chain) {
-    json_t *proposed = fetch_json(chain, &evd_command_export_analysis_proposals);
-    json_t *definition = json_object_get(json_array_get(json_object_get(proposed, "proposals"), 0), "definition");
-    must_send(chain, &evd_command_create_analysis, ADMIN,
-              json_pack("{s:O, s:O}", "definition", definition, "sorting", json_object_get(proposed, "sorting")));
+    chain_must(chain, &evd_command_create_analysis, ADMIN,
+               json_of("{'definition':{'name':'Death','formId':%s,'interventionId':'drug','comparatorId':'control',"
+                       "'outcomes':['Death'],'times':[''],'measure':'RR'},'sorting':{'version':0,"
+                       "'interventions':[{'id':'control','name':'Control'},{'id':'drug','name':'Drug'}],"
+                       "'arms':[{'arm':'0 arm 0','interventionId':'control'},{'arm':'1 arm 0','interventionId':'drug'},"
+                       "{'arm':'2 arm 0','interventionId':'drug'},{'arm':'3 arm 0','interventionId':'drug'}]}}",
+                       ID(chain->ids.form)));
     chain->ids.analysis = imports_id(&chain->last, "id");
-    json_decref(proposed);
 }
 
 static void set_up_arms(struct arms_model *model) {
