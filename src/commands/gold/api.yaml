@@ -69,6 +69,10 @@ operations:
       Candidates are ordered by a hash of their answers. Instances line up by name, ignoring case and outer spaces, and listed
       outcomes by their option. Several of one name are matched by their time, by what they refer to, and then by their common
       answers.
+
+      Arms also line up if each is its reviewer's only marked control, unless another arm has one of their names or the task's
+      gold was made without this rule. A renamed arm stays with those that it was finalised with, unless its control mark
+      changed too or it took another arm's name.
     response: {task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, claim: {editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, leaseExpiresAt: "2026-03-01T09:15:00.000Z"}, goldId: null, versionId: null, openQueries: 0, reviewRequested: false}, inputEtag: 6e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, inputsChanged: false, formVersion: 1, candidates: 2, rows: [{question: participants, agreed: false, values: [{candidate: A, value: 120}, {candidate: B, value: 102}]}], draftEtag: 0}
   PutReconciliationDraft:
     tag: Reconciliation
@@ -91,8 +95,8 @@ operations:
     description: |
       Saves the resolution, validates the whole result, publishes it and ends the claim.
 
-      It refuses an unconfirmed choice in a changed row (`choiceOutdated`) and an option that the published form has removed
-      (`optionRemoved`). A completed stage must be reopened first.
+      It refuses an unconfirmed choice in a changed row (`choiceOutdated`), an option that the published form has removed
+      (`optionRemoved`), and more events or cases than participants (`tooManyEvents`). A completed stage must be reopened first.
     request: {generation: 1, inputEtag: 6e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, baseGold: null, baseVersion: null, resolution: {answers: [{question: participants, value: 120, baseRevision: null}]}}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: reconciled, generation: 2, goldId: 8e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, versionId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, openQueries: 0, reviewRequested: false}}
   ApproveUnanimous:
@@ -101,7 +105,7 @@ operations:
     audit: Finalised the extractions that agree
     description: |
       Publishes gold for open tasks that nobody works on and whose candidates all agree. A study that was
-      reconciled before is published only if it has additions, with the earlier choices and under their reconciler's name. Counts are in the operation's `result.approval`.
+      reconciled before is published only if it has additions, with the earlier choices and under their reconciler's name. A study with more events than participants is skipped. Counts are in the operation's `result.approval`.
 
       A reconciler needs a form with `consensus`. Their approval skips a study that they may not reconcile yet, and does not count
       one whose votes are hidden from them.
