@@ -107,8 +107,8 @@ story('a renamed outcome keeps its judgements, and has its new name in the answe
   await sees(lead, 'Mortality');
   assert.doesNotMatch(await lead.locator('main').innerText(), /Death/);
   await click(lead, 'Compare again');
-  await sees(lead, 'Finalise');
-  await sees(lead, 'Mortality');
+  await sees(lead, 'No differences left');
+  await question(lead, 'Mortality').first().waitFor();
   assert.doesNotMatch(await lead.locator('main').innerText(), /Death/);
 });
 
