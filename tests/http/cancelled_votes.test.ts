@@ -114,7 +114,7 @@ test('a cancelled vote stays hidden, and its author can be the third person who 
   await verified(review);
 });
 
-test('an undone vote keeps its conflict in the agreement, whoever votes next and at every earlier time', async () => {
+test('an undone vote keeps its conflict in the agreement, after any later vote and at every earlier time', async () => {
   const { review, ada, bea, vote, undo, percent, methods } = await pair({ roles: ['reviewer'] });
   await vote(ada, 'include');
   await vote(bea, 'exclude');
@@ -126,6 +126,7 @@ test('an undone vote keeps its conflict in the agreement, whoever votes next and
   assert.equal(await percent(), '0.00');
   const settled = await methods();
   assert.match(settled, /voted independently \(1 record\).* 0\.0%/);
+  assert.match(settled, /settled by a reviewer withdrawing their vote \(1 record\)/);
   const past = async (asOf: string) => (await review.admin.get(`${review.path}/exports/methods.txt?asOf=${asOf}`)).text;
   const earlier = [await past(stamp), await past(settledAt)];
   assert.match(earlier[1]!, / 0\.0%/);

@@ -28,6 +28,12 @@ static bool reviewers_disagreed(const struct evd_methods_votes *votes, const str
            (profile->agreement->reasons_must_match && evd_screening_reasons_differ(votes->entry, profile));
 }
 
+static bool has_withdrawn_rating(const struct evd_methods_votes *votes) {
+    for (size_t i = 0; i < votes->rating_count; i++)
+        if (evd_screening_withdrawal(votes->entry, votes->ratings[i].rater) != NULL) return true;
+    return false;
+}
+
 static void add_settlement(struct evd_methods_screening *screening, const struct evd_methods_votes *votes,
                            const struct evd_profile *profile, const struct evd_screening_outcome *outcome) {
     bool is_adjudicated = !evd_uuid_is_nil(outcome->adjudication);
@@ -42,6 +48,8 @@ static void add_settlement(struct evd_methods_screening *screening, const struct
         screening->by_adjudicator++;
     else if (outcome->includes > 0 && outcome->excludes > 0)
         screening->by_majority++;
+    else if (has_withdrawn_rating(votes))
+        screening->by_withdrawn_vote++;
     else
         screening->by_changed_vote++;
 }
