@@ -10,6 +10,7 @@
 #include "evidenced/workflow/lineage.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/review.h"
+#include "evidenced/workflow/revisions.h"
 #include "evidenced/workflow/tasks.h"
 #include "workflow/gold_reading.h"
 
@@ -181,7 +182,7 @@ static struct evd_items read_queried(struct evd_call *call, struct evd_gold_read
     const struct evd_annotation_revision **targets =
         EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, ids.count);
     for (size_t i = 0; i < ids.count; i++)
-        EVD_WANT(call, ANNOTATION_REVISION, ids.items[i], &targets[i]);
+        evd_revision_want_unpacked(call, ids.items[i], &targets[i]);
     evd_reader_fetch(call);
     found.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_item, ids.count);
     for (size_t i = 0; i < ids.count; i++)

@@ -29,10 +29,14 @@ struct evd_packed_read {
     struct evd_packed_read *next;
 };
 
+void evd_revision_want_unpacked(struct evd_call *call, evd_uuid id, const struct evd_annotation_revision **slot) {
+    EVD_WANT(call, ANNOTATION_REVISION, id, slot);
+}
+
 void evd_revision_want(struct evd_call *call, struct evd_revision_reads *reads, evd_uuid id, evd_uuid pack,
                        const struct evd_annotation_revision **slot) {
     if (evd_uuid_is_nil(pack)) {
-        EVD_WANT(call, ANNOTATION_REVISION, id, slot);
+        evd_revision_want_unpacked(call, id, slot);
         return;
     }
     struct evd_packed_read *read = EVD_NEW(evd_call_arena(call), struct evd_packed_read);
@@ -45,6 +49,20 @@ void evd_revision_want(struct evd_call *call, struct evd_revision_reads *reads, 
 void evd_revision_want_pinned(struct evd_call *call, struct evd_revision_reads *reads, const struct evd_pin_map *map,
                               const struct evd_pin *pin, const struct evd_annotation_revision **slot) {
     evd_revision_want(call, reads, pin->revision, evd_pin_map_pack(map, pin), slot);
+}
+
+/* Only packs, because their size is bounded. */
+void evd_revision_packs_prefetch(struct evd_call *call, const struct evd_pin_map *const *maps, size_t count,
+                                 size_t most_answers) {
+    const struct evd_revision_pack *pack;
+    for (size_t i = 0, answers = 0; i < count; i++) {
+        struct evd_pins pins;
+        if (maps[i] == NULL || !evd_pins_unpack(maps[i]->pins, &pins)) continue;
+        answers += pins.count;
+        for (size_t at = 0; answers <= most_answers && at < pins.count; at++)
+            EVD_WANT(call, REVISION_PACK, evd_pin_map_pack(maps[i], &pins.items[at]), &pack);
+    }
+    evd_reader_fetch(call);
 }
 
 static const struct evd_annotation_revision *find_in(const struct evd_revision_pack *pack, evd_uuid id) {
@@ -168,6 +186,10 @@ static size_t size_of(const struct evd_annotation_revision *revision, struct evd
     return size_bytes;
 }
 
+void evd_revision_write_unpacked(struct evd_call *call, struct evd_annotation_revision *revision) {
+    EVD_INSERT_RECORD(call, annotation_revision, revision);
+}
+
 void evd_revision_writer_flush(struct evd_call *call, struct evd_revision_writer *writer) {
     if (writer->open.revisions.count > 0) EVD_INSERT_RECORD(call, revision_pack, &writer->open);
     writer->open.revisions.count = 0;
@@ -179,7 +201,7 @@ evd_uuid evd_revision_write(struct evd_call *call, struct evd_revision_writer *w
     struct evd_revision_pack *pack = &writer->open;
     size_t size_bytes = size_of(revision, evd_call_arena(call));
     if (size_bytes > PACK_BYTES) {
-        EVD_INSERT_RECORD(call, annotation_revision, revision);
+        evd_revision_write_unpacked(call, revision);
         return evd_uuid_nil();
     }
     if (writer->open_bytes + size_bytes > PACK_BYTES) evd_revision_writer_flush(call, writer);

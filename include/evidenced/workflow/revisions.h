@@ -24,9 +24,16 @@ struct evd_revision_reads {
 void evd_revision_want(struct evd_call *call, struct evd_revision_reads *reads, evd_uuid id, evd_uuid pack,
                        const struct evd_annotation_revision **slot);
 
+/** Request a revision that is a record of its own, as a final answer's always is. evd_reader_fetch fills the slot. */
+void evd_revision_want_unpacked(struct evd_call *call, evd_uuid id, const struct evd_annotation_revision **slot);
+
 /** Request the revision that `pin` refers to. `pin` must point into the pins of `map`, and not be a copy. */
 void evd_revision_want_pinned(struct evd_call *call, struct evd_revision_reads *reads, const struct evd_pin_map *map,
                               const struct evd_pin *pin, const struct evd_annotation_revision **slot);
+
+/** Fetch the packs of the maps, up to so many answers, so that requests for their revisions need no round trip. */
+void evd_revision_packs_prefetch(struct evd_call *call, const struct evd_pin_map *const *maps, size_t count,
+                                 size_t most_answers);
 
 /** Like evd_reader_fetch, and also fills the slots of the revisions requested in `reads`. */
 void evd_revisions_fetch(struct evd_call *call, struct evd_revision_reads *reads);
@@ -57,6 +64,9 @@ struct evd_revision_writer {
 /** Write a revision; borrows its texts until the flush. Returns its pack, or nil if it became a record of its own. */
 evd_uuid evd_revision_write(struct evd_call *call, struct evd_revision_writer *writer,
                             struct evd_annotation_revision *revision);
+
+/** Write a revision as a record of its own. */
+void evd_revision_write_unpacked(struct evd_call *call, struct evd_annotation_revision *revision);
 
 /** Write the open pack. To be called after the last revision. */
 void evd_revision_writer_flush(struct evd_call *call, struct evd_revision_writer *writer);

@@ -8,6 +8,7 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/revisions.h"
+#include "evidenced/workflow/session_version.h"
 
 static evd_uuid session_id(const struct evd_adoption *adoption, const struct evd_study *study, evd_uuid reviewer) {
     return evd_study_session_id(study, adoption->state->form, reviewer);
@@ -203,56 +204,37 @@ static evd_uuid write_answer(const struct evd_adoption *adoption, const struct e
         .previous_pack = previous == NULL ? evd_uuid_nil() : previous->pack,
         .author = session->values->reviewer,
         .digest = {(const char *)digest.bytes, sizeof digest.bytes}};
-    EVD_INSERT_RECORD(call, annotation_revision, &revision);
+    evd_revision_write_unpacked(call, &revision);
     evd_answer_head_put(call, session->author, &head);
     return revision.base.id;
 }
 
-static void write_version(const struct evd_adoption *adoption, const struct evd_adopted_session *session,
-                          const struct evd_form_session *head, const struct evd_adopted_content *content) {
+static void append_version(const struct evd_adoption *adoption, const struct evd_adopted_session *session,
+                           struct evd_form_session *head, const struct evd_adopted_content *content) {
     struct evd_call *call = adoption->call;
     struct evd_form_session_version version = {
-        .base.id = head->current_version,
-        .session = head->base.id,
-        .study = head->study,
-        .form = head->form,
-        .author = head->author,
         .actor = adoption->operation->requested_by,
-        .seq = head->version_seq,
         .kind = evd_name_of(content->is_complete ? EVD_VERSION_COMPLETE : EVD_VERSION_SAVE),
         .command_id = adoption->command_id,
-        .form_version = evd_form_version_id(call->ids.project, head->form, head->pinned_form_version),
-        .form_version_seq = head->pinned_form_version,
-        .route_stage = head->route_stage,
-        .pin_count = (int64_t)content->all_pins.count,
+        .form_version_seq = adoption->state->form_seq,
         .changed_count = (int64_t)content->count,
-        .saved_at = call->now_ms,
         .adopted_by = call->ids.operation,
-        .sought_seq = head->sought_seq};
+        .sought_seq = session->sought == NULL ? 0 : session->sought->seq};
     if (session->base != NULL) { /* what is known of the earlier answers' independence stays */
-        version.base_version = session->base->base.id;
         version.access = session->base->access;
         version.questioned = session->base->questioned;
         version.counted_seq = session->base->counted_seq;
         version.counted_class = session->base->counted_class;
     }
-    const struct evd_pins pins =
-        evd_pins_overlay(session->own.pins, content->pins, content->count, evd_call_arena(call));
-    struct evd_pin_map map =
-        evd_pin_map_of(pins, session->own.map, content->packs, content->count, evd_call_arena(call));
-    map.base.id = version.base.id;
-    EVD_INSERT_RECORD(call, form_session_version, &version);
-    EVD_INSERT_RECORD(call, pin_map, &map);
-}
-
-/* What the reviewer has typed stays in the draft, as changes to the adopted version. */
-static void write_draft(struct evd_call *call, const struct evd_session_draft *stored,
-                        const struct evd_form_session *head) {
-    struct evd_session_draft draft = {.base.id = head->base.id, .session = head->base.id};
-    if (stored != NULL) draft = *stored;
-    draft.base_version = head->current_version;
-    draft.etag++;
-    EVD_PUT_RECORD(call, session_draft, &draft);
+    const struct evd_version_content answers = {
+        .base = session->base,
+        .base_map = session->own.map,
+        .pins = evd_pins_overlay(session->own.pins, content->pins, content->count, evd_call_arena(call)),
+        .packs = content->packs,
+        .pack_count = content->count,
+        .draft = session->draft,
+        .keeps_draft = true};
+    (void)evd_session_append_version(call, head, version, answers);
 }
 
 void evd_adopted_session_write(const struct evd_adoption *adoption, const struct evd_adopted_study *adopted,
@@ -277,17 +259,10 @@ void evd_adopted_session_write(const struct evd_adoption *adoption, const struct
     head->form = adoption->state->form;
     if (!evd_adopted_session_has_version(session)) head->route_stage = adoption->state->stage;
     evd_session_note_repeat(head, true);
-    head->version_seq++;
-    head->current_version = evd_session_version_id(head->base.id, head->version_seq, adoption->command_id);
-    head->state = evd_name_of(content.is_complete ? EVD_SESSION_COMPLETED : EVD_SESSION_SAVED_INCOMPLETE);
-    head->pinned_form_version = adoption->state->form_seq;
-    head->sought_seq = session->sought == NULL ? 0 : session->sought->seq;
     head->preview_seq = adoption->form->preview_seq;
     head->conflicts.items = content.conflict_count == 0 ? NULL : content.conflicts;
     head->conflicts.count = content.conflict_count;
-    EVD_PUT_RECORD(call, form_session, head);
-    write_version(adoption, session, head, &content);
-    write_draft(call, session->draft, head);
+    append_version(adoption, session, head, &content);
     for (size_t i = 0; i < adopted->member_count; i++)
         if (adopted->members[i] != NULL && evd_uuid_equal(adopted->members[i]->author, head->author))
             adopted->members[i] = NULL;

@@ -3,6 +3,7 @@
 #include "commands/gold/views.h"
 #include "commands/support.h"
 #include "evidenced/workflow/discussion.h"
+#include "evidenced/workflow/revisions.h"
 
 #include <stdlib.h>
 
@@ -48,7 +49,7 @@ static void discussion_read(struct evd_call *call) {
     state->request_count = scan_study(call, EVD_INDEX_change_requests_of_study, &state->requests);
     state->targets = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, state->query_count);
     for (size_t i = 0; i < state->query_count; i++)
-        EVD_WANT(call, ANNOTATION_REVISION, state->queries[i]->revision, &state->targets[i]);
+        evd_revision_want_unpacked(call, state->queries[i]->revision, &state->targets[i]);
     for (size_t i = 0; i < state->messages.count; i++)
         evd_reader_want_person(call, state->messages.items[i]->author, &state->authors[i]);
 }

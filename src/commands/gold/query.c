@@ -1,5 +1,6 @@
 /* Queries on gold answers: raise, claim and resolve. */
 #include "commands/gold/gold.h"
+#include "evidenced/workflow/revisions.h"
 
 struct querying {
     struct evd_task_reads read;
@@ -18,8 +19,7 @@ static void finish(struct evd_call *call, const struct evd_gold_query *query) {
 
 static void raise_read(struct evd_call *call) {
     struct querying *state = EVD_CALL_STATE(call, querying);
-    EVD_WANT(call, ANNOTATION_REVISION, ((const struct evd_raise_query_request *)call->request)->revision,
-             &state->target);
+    evd_revision_want_unpacked(call, ((const struct evd_raise_query_request *)call->request)->revision, &state->target);
     state->read = evd_task_read(call);
     if (state->read.task != NULL) EVD_WANT(call, PIN_MAP, state->read.task->gold, &state->gold);
 }
@@ -78,7 +78,7 @@ static void query_read(struct evd_call *call) {
     struct querying *state = EVD_CALL_STATE(call, querying);
     EVD_WANT(call, GOLD_QUERY, call->ids.concern, &state->query);
     state->read = evd_task_read(call);
-    if (state->query != NULL) EVD_WANT(call, ANNOTATION_REVISION, state->query->revision, &state->target);
+    if (state->query != NULL) evd_revision_want_unpacked(call, state->query->revision, &state->target);
 }
 
 /*

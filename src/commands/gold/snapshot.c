@@ -8,6 +8,7 @@
 #include "evidenced/workflow/glossary.h"
 #include "evidenced/workflow/gold_state.h"
 #include "evidenced/workflow/lineage.h"
+#include "evidenced/workflow/revisions.h"
 
 struct gold_slot {
     evd_uuid context, head_id;
@@ -93,11 +94,10 @@ struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct e
     }
     evd_reader_fetch(call);
     for (size_t i = 0; i < gold.count; i++)
-        if (slots[i].head != NULL)
-            EVD_WANT(call, ANNOTATION_REVISION, slots[i].head->current_revision, &slots[i].current);
+        if (slots[i].head != NULL) evd_revision_want_unpacked(call, slots[i].head->current_revision, &slots[i].current);
     for (size_t i = 0; i < read->task->queries.count; i++)
         if (publication->queries[i] != NULL)
-            EVD_WANT(call, ANNOTATION_REVISION, publication->queries[i]->revision, &publication->targets[i]);
+            evd_revision_want_unpacked(call, publication->queries[i]->revision, &publication->targets[i]);
     evd_reader_fetch(call);
     publication->settles = read_settled(call, read, snapshot.inputs);
     if (comparison != NULL) read_lineage(call, publication, read->task->form, comparison);
@@ -136,7 +136,7 @@ static evd_uuid write_answer(struct evd_call *call, const struct evd_gold_public
     revision.base.id = head.current_revision = evd_id_placed_by_pin(
         evd_revision_id(slot->head_id, revision.seq, call->command_id), publication->snapshot.base.id, slot->context);
     head.digest = revision.digest;
-    EVD_INSERT_RECORD(call, annotation_revision, &revision);
+    evd_revision_write_unpacked(call, &revision);
     EVD_PUT_RECORD(call, annotation_head, &head);
     return revision.base.id;
 }

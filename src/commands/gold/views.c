@@ -10,6 +10,7 @@
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/present_names.h"
 #include "evidenced/workflow/review.h"
+#include "evidenced/workflow/revisions.h"
 
 static const struct evd_parameter snapshot_parameter = {.name = "goldId", .kind = EVD_PARAMETER_UUID};
 static const struct evd_parameter retraction_parameter = {.name = "orRetraction", .kind = EVD_PARAMETER_FLAG};
@@ -250,7 +251,7 @@ static void read_page(struct evd_call *call, const struct evd_value *equal) {
         const struct evd_gold_query *query = (const void *)state->page.records[i];
         const struct evd_task_entry *entry = (const void *)state->page.records[i];
         EVD_WANT(call, STUDY, of_queries ? query->study : entry->study, &state->studies[i]);
-        if (of_queries) EVD_WANT(call, ANNOTATION_REVISION, query->revision, &state->targets[i]);
+        if (of_queries) evd_revision_want_unpacked(call, query->revision, &state->targets[i]);
     }
     const struct evd_workflow *workflow = state->page.count == 0 ? NULL : evd_workflow_read(call);
     for (size_t i = 0; i < state->page.count; i++) {

@@ -92,7 +92,7 @@ static void write_mapped(struct evd_call *call, const struct pinned_answer *answ
     revision.digest = (struct evd_text){(const char *)digest.bytes, sizeof digest.bytes};
     revision.value = value;
     revision.derived_by = call->ids.operation;
-    EVD_INSERT_RECORD(call, annotation_revision, &revision);
+    evd_revision_write_unpacked(call, &revision);
     evd_answer_head_put(call, answer->author, &head);
 }
 

@@ -10,7 +10,7 @@ void evd_exposed_want(struct evd_call *call, struct evd_exposed *exposed, const 
     exposed->count = count;
     exposed->revisions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, count);
     for (size_t i = 0; i < count; i++)
-        EVD_WANT(call, ANNOTATION_REVISION, asked[i], &exposed->revisions[i]);
+        evd_revision_want_unpacked(call, asked[i], &exposed->revisions[i]);
 }
 
 void evd_exposed_find(struct evd_call *call, struct evd_exposed *exposed) {

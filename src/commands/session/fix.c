@@ -7,6 +7,7 @@
 #include "evidenced/domain/forms/sharing.h"
 #include "evidenced/domain/sessions/session_size.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/revisions.h"
 
 struct fix {
     struct evd_session_reads read;
@@ -82,7 +83,7 @@ static void want_values(struct evd_call *call, struct fix *state) {
         answer->pinned = answer->head->current_revision;
         answer->pack = answer->head->pack;
         evd_revision_want(call, &state->revisions, answer->pinned, answer->pack, &answer->current);
-        if (moved) EVD_WANT(call, ANNOTATION_REVISION, request->answers.items[i].revision, &state->declared[i]);
+        if (moved) evd_revision_want_unpacked(call, request->answers.items[i].revision, &state->declared[i]);
     }
 }
 

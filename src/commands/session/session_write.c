@@ -10,10 +10,11 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/blinding.h"
+#include "evidenced/workflow/session_version.h"
 
-/* Writes the session's record, which points to the new version. Inserts it unless an autosave or a version has. */
-static struct evd_form_session *write_session(struct evd_call *call, const struct evd_session_reads *read,
-                                              const struct evd_session_outcome *outcome, evd_uuid version_id) {
+/* The session's record with what this command changes in it, before it gains the version. */
+static struct evd_form_session *session_before(struct evd_call *call, const struct evd_session_reads *read,
+                                               const struct evd_session_outcome *outcome) {
     struct evd_form_session *session = read->session != NULL ? EVD_CHANGE(call, form_session, read->session)
                                                              : EVD_NEW(evd_call_arena(call), struct evd_form_session);
     session->base.id = read->session_id;
@@ -30,20 +31,11 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
         session->repeats = outcome->restores->base.id;
         session->repeats_seq = outcome->restores->seq;
     }
-    session->current_version = version_id;
-    session->version_seq++;
     evd_conflicts_resolve(session, outcome->changes, evd_call_arena(call));
-    session->state = evd_name_of(evd_session_state_after(outcome->kind));
-    session->pinned_form_version = outcome->form_version;
-    session->sought_seq = 0;
     session->after_seq = read->after_seq;
-    if (read->session == NULL || read->session->state.value != session->state.value ||
-        read->session->pinned_form_version != session->pinned_form_version)
+    if (session->state.value != (int)evd_session_state_after(outcome->kind) ||
+        session->pinned_form_version != outcome->form_version)
         session->preview_seq = read->form->preview_seq;
-    if (read->session != NULL)
-        EVD_REPLACE_RECORD(call, form_session, session);
-    else
-        EVD_INSERT_RECORD(call, form_session, session);
     return session;
 }
 
@@ -59,14 +51,18 @@ static bool answers_additions(const struct evd_session_reads *read, const struct
     return added_in > 0 && outcome->form_version >= added_in;
 }
 
+static int64_t next_seq(const struct evd_session_reads *read) {
+    return read->session == NULL ? 1 : read->session->version_seq + 1;
+}
+
 /* Records how independent of colleagues' answers the version is. It is never more independent than its base. */
 static void mark_exposure(const struct evd_call *call, const struct evd_session_reads *read,
                           const struct evd_session_outcome *outcome, struct evd_form_session_version *version) {
     const struct evd_form_session_version *base = read->base_version;
+    const evd_uuid form = read->form->base.id;
     bool is_own = evd_uuid_is_nil(version->actor);
-    enum evd_exposure_class access = is_own
-                                         ? evd_version_access_class(call->membership, read->study, version->form, base)
-                                         : evd_imposed_version_class(read->study, version->form, outcome->kind, base);
+    enum evd_exposure_class access = is_own ? evd_version_access_class(call->membership, read->study, form, base)
+                                            : evd_imposed_version_class(read->study, form, outcome->kind, base);
     if (shares_readable_answers(read)) access = evd_exposure_worse(access, EVD_EXPOSURE_UNKNOWN);
     if (read->by_messages != EVD_NONE_OF_exposure_class) access = evd_exposure_worse(access, read->by_messages);
     const enum evd_exposure_class late =
@@ -80,7 +76,7 @@ static void mark_exposure(const struct evd_call *call, const struct evd_session_
     version->exposures_declared_so_far =
         version->exposures_declared && (base == NULL || base->exposures_declared_so_far);
     if (base != NULL && base->counted_seq > 0 &&
-        (outcome->kind != EVD_VERSION_COMPLETE || evd_step_was_ever_ready(read->study, version->form))) {
+        (outcome->kind != EVD_VERSION_COMPLETE || evd_step_was_ever_ready(read->study, form))) {
         version->counted_seq = base->counted_seq;
         /* Additions are first answers, not corrections. Access to the earlier gold shows nothing of them. */
         bool is_informed = access == EVD_EXPOSURE_INFORMED && answers_additions(read, outcome);
@@ -88,74 +84,44 @@ static void mark_exposure(const struct evd_call *call, const struct evd_session_
         version->counted_class =
             evd_name_of(evd_exposure_worse((enum evd_exposure_class)base->counted_class.value, added));
     } else if (outcome->kind == EVD_VERSION_COMPLETE) {
-        version->counted_seq = version->seq;
+        version->counted_seq = next_seq(read);
         version->counted_class = evd_name_of(evd_version_class(version, 0));
     }
 }
 
-static void write_version(struct evd_call *call, const struct evd_session_reads *read,
-                          const struct evd_session_outcome *outcome, const struct evd_form_session *session) {
-    bool is_own = evd_uuid_equal(read->author, call->caller);
+static struct evd_form_session_version version_of(const struct evd_call *call, const struct evd_session_reads *read,
+                                                  const struct evd_session_outcome *outcome) {
+    const bool is_own = evd_uuid_equal(read->author, call->caller);
+    const bool saves = outcome->kind == EVD_VERSION_SAVE || outcome->kind == EVD_VERSION_COMPLETE;
     struct evd_form_session_version version = {
-        .base.id = session->current_version,
-        .session = read->session_id,
-        .study = read->session_study,
-        .form = read->form->base.id,
-        .author = read->author,
         .actor = is_own ? evd_uuid_nil() : call->caller,
         .operation = outcome->operation,
-        .seq = session->version_seq,
         .kind = evd_name_of(outcome->kind),
         .command_id = call->command_id,
-        .base_version = read->session == NULL ? evd_uuid_nil() : read->session->current_version,
-        .form_version = evd_form_version_id(call->ids.project, read->form->base.id, outcome->form_version),
         .form_version_seq = outcome->form_version,
-        .route_stage = outcome->stage,
         .draft_etag = read->draft == NULL ? 0 : read->draft->etag,
-        .pin_count = (int64_t)outcome->pins.count,
         .changed_count = (int64_t)evd_pins_changed(read->base_pins, outcome->pins),
         .questioned = evd_uuids_contain(evd_task_find(read->study, read->form->base.id)->questioned, read->author),
-        .repeats = session->repeats,
-        .after_seq = session->after_seq,
-        .saved_at = call->now_ms,
         .pack_count = outcome->pack_count,
-        .with_token =
-            (is_own && evd_call_uses_token(call)) || (read->base_version != NULL && read->base_version->with_token),
+        .with_token = is_own && evd_call_uses_token(call),
+        .has_arm_sizes = saves && evd_definition_asks_arm_size(read->definition),
         .is_released = outcome->is_released};
-    const bool saves = outcome->kind == EVD_VERSION_SAVE || outcome->kind == EVD_VERSION_COMPLETE;
-    version.has_arm_sizes = (read->base_version != NULL && read->base_version->has_arm_sizes) ||
-                            (saves && evd_definition_asks_arm_size(read->definition));
     mark_exposure(call, read, outcome, &version);
-    EVD_INSERT_RECORD(call, form_session_version, &version);
+    return version;
 }
 
-static void write_pins(struct evd_call *call, const struct evd_session_reads *read, struct evd_pins pins,
-                       evd_uuid version_id, const struct evd_changed_answer *changed, size_t changed_count) {
-    struct evd_pin_pack *packs = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_pin_pack, changed_count);
+static struct evd_version_content content_of(const struct evd_session_reads *read, struct evd_pins pins,
+                                             const struct evd_changed_answer *changed, size_t changed_count,
+                                             struct evd_arena *arena) {
+    struct evd_pin_pack *packs = EVD_NEW_ARRAY(arena, struct evd_pin_pack, changed_count);
     for (size_t i = 0; i < changed_count; i++)
         packs[i] = (struct evd_pin_pack){.context = changed[i].context, .pack = changed[i].pack};
-    struct evd_pin_map map = evd_pin_map_of(pins, read->base_map, packs, changed_count, evd_call_arena(call));
-    map.base.id = version_id;
-    EVD_INSERT_RECORD(call, pin_map, &map);
-}
-
-/*
- * Empties the draft, and returns its new etag. Every version writes the draft, so that a concurrent autosave conflicts.
- * Its holder and write sequence stay. Draft answers that the request left out become a conflict copy.
- */
-static int64_t write_draft(struct evd_call *call, const struct evd_session_reads *read, evd_uuid version_id) {
-    struct evd_session_draft *draft = read->draft != NULL ? EVD_CHANGE(call, session_draft, read->draft)
-                                                          : EVD_NEW(evd_call_arena(call), struct evd_session_draft);
-    draft->base.id = draft->session = read->session_id;
-    draft->base_version = version_id;
-    draft->content = NULL;
-    evd_draft_keeping_write(call, &read->keeping);
-    draft->etag++;
-    if (read->draft != NULL)
-        EVD_REPLACE_RECORD(call, session_draft, draft);
-    else
-        EVD_INSERT_RECORD(call, session_draft, draft);
-    return draft->etag;
+    return (struct evd_version_content){.base = read->base_version,
+                                        .base_map = read->base_map,
+                                        .pins = pins,
+                                        .packs = packs,
+                                        .pack_count = changed_count,
+                                        .draft = read->draft};
 }
 
 /* Does a reconciled task stay reconciled, because this version only supplies additions? */
@@ -197,18 +163,19 @@ static void answer(struct evd_call *call, struct evd_session_receipt *receipt, c
 }
 
 evd_uuid evd_session_next_version_id(const struct evd_call *call, const struct evd_session_reads *read) {
-    int64_t seq = read->session == NULL ? 1 : read->session->version_seq + 1;
-    return evd_session_version_id(read->session_id, seq, call->command_id);
+    return evd_session_version_id(read->session_id, next_seq(read), call->command_id);
 }
 
 struct evd_session_receipt *evd_session_write(struct evd_call *call, const struct evd_session_reads *read,
                                               const struct evd_session_outcome *outcome,
                                               const struct evd_changed_answer *changed, size_t changed_count) {
-    evd_uuid version_id = evd_session_next_version_id(call, read);
-    const struct evd_form_session *session = write_session(call, read, outcome, version_id);
-    int64_t seq = session->version_seq;
-    write_version(call, read, outcome, session);
-    write_pins(call, read, outcome->pins, version_id, changed, changed_count);
+    struct evd_form_session *session = session_before(call, read, outcome);
+    const int64_t draft_etag =
+        evd_session_append_version(call, session, version_of(call, read, outcome),
+                                   content_of(read, outcome->pins, changed, changed_count, evd_call_arena(call)));
+    const evd_uuid version_id = session->current_version;
+    const int64_t seq = session->version_seq;
+    evd_draft_keeping_write(call, &read->keeping); /* the draft's answers that the request left out */
     (void)evd_exposed_write(call, outcome->exposed, session->base.id, version_id, seq, false);
     struct evd_session_receipt receipt = {.command_id = call->command_id,
                                           .stamp = call->stamp,
@@ -218,7 +185,7 @@ struct evd_session_receipt *evd_session_write(struct evd_call *call, const struc
                                           .state = session->state,
                                           .form_version = outcome->form_version,
                                           .answer_count = (int64_t)outcome->pins.count};
-    receipt.draft_etag = write_draft(call, read, version_id);
+    receipt.draft_etag = draft_etag;
     receipt.study_version = write_study(call, read, outcome, session);
     answer(call, &receipt, changed, changed_count);
     return evd_arena_copy(evd_call_arena(call), &receipt, sizeof receipt);
@@ -240,5 +207,6 @@ void evd_session_release(struct evd_call *call, const struct evd_session_reads *
 }
 
 void evd_session_release_draft(struct evd_call *call, const struct evd_session_reads *read) {
-    (void)write_draft(call, read, read->session->current_version);
+    evd_draft_keeping_write(call, &read->keeping);
+    (void)evd_session_rebase_draft(call, read->session, read->draft, false);
 }

@@ -9,6 +9,7 @@
 #include "evidenced/runtime/level.h"
 #include "evidenced/workflow/answer_heads.h"
 #include "evidenced/workflow/revisions.h"
+#include "evidenced/workflow/session_version.h"
 #include "synthesis/commands/project_import/passes.h"
 
 #include <assert.h>
@@ -86,10 +87,10 @@ static evd_uuid write_answer(struct evd_call *call, const struct evd_import_slic
     return head.current_revision;
 }
 
-static void write_version(struct evd_call *call, const struct evd_import_slice *slice,
-                          const struct evd_form_session *session, struct evd_imported_answers answers) {
+static void write_version(struct evd_call *call, const struct evd_import_slice *slice, struct evd_form_session *session,
+                          struct evd_imported_answers answers) {
     struct evd_arena *arena = evd_call_arena(call);
-    struct evd_revision_writer writer = {.version = session->current_version};
+    struct evd_revision_writer writer = {.version = evd_session_version_id(session->base.id, 1, slice->step)};
     struct evd_answer_heads heads = {0};
     struct evd_author_heads *author = evd_author_heads_begin(call, &heads, session->study, session->author);
     struct evd_pin *pins = EVD_NEW_ARRAY(arena, struct evd_pin, answers.count);
@@ -101,26 +102,15 @@ static void write_version(struct evd_call *call, const struct evd_import_slice *
     evd_revision_writer_flush(call, &writer);
     evd_answer_heads_write(call, &heads);
     (void)evd_pins_sort_changes(pins, answers.count);
-    struct evd_pin_map map = evd_pin_map_of((struct evd_pins){pins, answers.count}, NULL, packs, answers.count, arena);
-    struct evd_form_session_version version = {.base.id = session->current_version,
-                                               .session = session->base.id,
-                                               .study = session->study,
-                                               .form = session->form,
-                                               .author = session->author,
-                                               .seq = 1,
-                                               .kind = evd_name_of(EVD_VERSION_COMPLETE),
-                                               .command_id = slice->step,
-                                               .form_version = evd_form_version_id(call->ids.project, session->form, 1),
-                                               .form_version_seq = 1,
-                                               .route_stage = session->route_stage,
-                                               .pin_count = (int64_t)answers.count,
-                                               .changed_count = (int64_t)answers.count,
-                                               .saved_at = call->now_ms,
-                                               .adopted_by = call->command_id,
-                                               .pack_count = writer.pack_count};
-    map.base.id = version.base.id;
-    EVD_INSERT_RECORD(call, form_session_version, &version);
-    EVD_INSERT_RECORD(call, pin_map, &map);
+    const struct evd_form_session_version version = {.kind = evd_name_of(EVD_VERSION_COMPLETE),
+                                                     .command_id = slice->step,
+                                                     .form_version_seq = 1,
+                                                     .changed_count = (int64_t)answers.count,
+                                                     .adopted_by = call->command_id,
+                                                     .pack_count = writer.pack_count};
+    const struct evd_version_content content = {
+        .pins = {pins, answers.count}, .packs = packs, .pack_count = answers.count};
+    (void)evd_session_append_version(call, session, version, content);
 }
 
 static void write_session(struct evd_call *call, const struct evd_import_slice *slice, struct evd_study *study,
@@ -133,16 +123,9 @@ static void write_session(struct evd_call *call, const struct evd_import_slice *
                                        .form = rules->form->base.id,
                                        .author = call->caller,
                                        .route_stage = rules->stage->base.id,
-                                       .current_version = evd_session_version_id(id, 1, slice->step),
-                                       .version_seq = 1,
-                                       .state = evd_name_of(EVD_SESSION_COMPLETED),
-                                       .pinned_form_version = 1,
                                        .is_imported = true};
-    struct evd_session_draft draft = {.base.id = id, .session = id, .base_version = session.current_version, .etag = 1};
     const struct evd_form_session *members[] = {&session};
     write_version(call, slice, &session, evd_imported_project_answers(slice->source->project, at, arena));
-    EVD_INSERT_RECORD(call, form_session, &session);
-    EVD_INSERT_RECORD(call, session_draft, &draft);
     study->summary =
         evd_summary_with(study->summary, rules->form, evd_summary_of_form(rules->form, members, 1, arena), arena);
 }

@@ -17,6 +17,7 @@
 #include "evidenced/workflow/link.h"
 #include "evidenced/workflow/resolution.h"
 #include "evidenced/workflow/review.h"
+#include "evidenced/workflow/revisions.h"
 #include "evidenced/workflow/tasks.h"
 #include "synthesis/reports/analyses/analyses.h"
 #include "synthesis/reports/reader/checks.h"
@@ -102,19 +103,6 @@ static struct evd_reconciled_task want_task(struct evd_call *call, const struct 
         .task = task, .members = reading->members, .drafts = drafts, .member_count = count};
 }
 
-/* Only packs, because their size is bounded. */
-static void prefetch_packs(struct evd_call *call, const struct evd_pin_map *const *maps, size_t count) {
-    const struct evd_revision_pack *pack;
-    for (size_t i = 0, answers = 0; i < count; i++) {
-        struct evd_pins pins;
-        if (maps[i] == NULL || !evd_pins_unpack(maps[i]->pins, &pins)) continue;
-        answers += pins.count;
-        for (size_t at = 0; answers <= PREFETCHED_ANSWERS && at < pins.count; at++)
-            EVD_WANT(call, REVISION_PACK, evd_pin_map_pack(maps[i], &pins.items[at]), &pack);
-    }
-    evd_reader_fetch(call);
-}
-
 static struct evd_contradiction_cases find_contradictions(struct evd_call *call, const struct evd_gold_checks *checks,
                                                           const struct evd_result_study *study) {
     struct evd_arena *arena = evd_call_arena(call);
@@ -156,7 +144,7 @@ void evd_gold_checks_begin_batch(struct evd_call *call, struct evd_gold_checks *
         }
     }
     evd_reader_fetch(call);
-    prefetch_packs(call, maps, map_count);
+    evd_revision_packs_prefetch(call, maps, map_count, PREFETCHED_ANSWERS);
 }
 
 /* `version` is a session's version or a gold snapshot. */

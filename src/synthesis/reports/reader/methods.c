@@ -17,6 +17,7 @@
 #include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/ranking_rows.h"
+#include "evidenced/workflow/revisions.h"
 #include "evidenced/workflow/screening_history.h"
 #include "evidenced/workflow/study_sources.h"
 #include "evidenced/workflow/tasks.h"
@@ -290,8 +291,8 @@ static bool changes_data(struct evd_call *call, const struct evd_gold_snapshot *
     const struct evd_annotation_revision *before, *after;
     const struct evd_form_version *form;
     EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, gold->form, gold->form_version), &form);
-    EVD_WANT(call, ANNOTATION_REVISION, old_revision, &before);
-    EVD_WANT(call, ANNOTATION_REVISION, new_revision, &after);
+    evd_revision_want_unpacked(call, old_revision, &before);
+    evd_revision_want_unpacked(call, new_revision, &after);
     evd_reader_fetch(call);
     const struct evd_question *asked =
         form == NULL || before == NULL || after == NULL ? NULL : EVD_LIST_FIND(form->questions, id, after->question);

@@ -6,6 +6,7 @@
 #include "evidenced/domain/forms/answer.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/workflow/batch.h"
+#include "evidenced/workflow/revisions.h"
 #include "synthesis/reports/versions/parts.h"
 
 #include <assert.h>
@@ -37,7 +38,7 @@ static void add_queries(struct reasons *reasons, const struct evd_batch *batch) 
     for (size_t i = 0; i < batch->count; i++) {
         const struct evd_gold_query *query = batch->records[i];
         if (query->base.stamp > reasons->from && query->raised_at <= evd_stamp_ms(reasons->to))
-            EVD_WANT(reasons->call, ANNOTATION_REVISION, query->revision, &revisions[i]);
+            evd_revision_want_unpacked(reasons->call, query->revision, &revisions[i]);
     }
     evd_reader_fetch(reasons->call);
     for (size_t i = 0; i < batch->count; i++) {

@@ -53,7 +53,7 @@ static void add_settlements(const struct evd_methods_screening *screening, struc
                                         {"by a consensus that one of the reviewers recorded", screening->by_consensus},
                                         {"by majority vote", screening->by_majority},
                                         {"by a reviewer changing their vote", screening->by_changed_vote},
- {"by a reviewer withdrawing their vote", screening->by_withdrawn_vote}};
+                                        {"by a reviewer withdrawing their vote", screening->by_withdrawn_vote}};
     evd_prose_shares(builder, "Disagreements were settled", settled, EVD_COUNT_OF(settled));
     evd_prose_counted(builder,
                       "A further decision settled other doubts, such as Maybe votes or duplicates with different "
