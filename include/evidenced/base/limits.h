@@ -51,7 +51,7 @@
 #define EVD_LIMIT_NAME_BYTES      400   /* one name or label */
 #define EVD_LIMIT_TEXT_BYTES      20000 /* one free text: help, notes, an answer, an abstract */
 #define EVD_LIMIT_DOUBTS          50    /* about one answer */
-#define EVD_LIMIT_DOUBT_BYTES     2000
+#define EVD_LIMIT_DOUBT_BYTES     2000  /* one doubt about an answer */
 #define EVD_LIMIT_QUESTIONS       5000  /* of one form */
 #define EVD_LIMIT_OPTIONS         500   /* of one question */
 #define EVD_LIMIT_QUESTION_DEPTH  10    /* levels of nested questions */
