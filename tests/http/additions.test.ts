@@ -356,7 +356,7 @@ test('the methods name a question that only became required, until both reviewer
   await ask(review);
   assert.match(
     await methods(review),
-    /An answer to one data item \(Funder\) became required later, so .* requirement \(n = 1\)\./,
+    /An answer to one data item \(Funder\) became required later, so .* requirement \(1 study\)\./,
   );
   for (const person of [ada, ben]) await answer(review, person, { funder: 'None' });
   await approve(review);

@@ -189,7 +189,6 @@ static struct evd_review_file file_of(const struct evd_load *load, bool keeps_wh
     }
     if (load->form == NULL || question_measuring(load->form, EVD_MEASURE_DIRECTION) == NULL)
         ADD_CHOICE(EVD_TEXT("direction"), EVD_TEXT("none"));
-    if (options.encoding.size_bytes > 0) ADD_CHOICE(EVD_TEXT("encoding"), options.encoding);
     if (options.sheet.size_bytes > 0) {
         ADD_CHOICE(evd_text_print(call->arena, "sheet:" EVD_TEXT_FMT, EVD_TEXT_ARG(options.sheet)), EVD_TEXT("read"));
         ADD_CHOICE(EVD_TEXT("sheet"), EVD_TEXT("ignore"));
@@ -198,6 +197,7 @@ static struct evd_review_file file_of(const struct evd_load *load, bool keeps_wh
     const struct evd_question *design = load->form == NULL ? NULL : question_measuring(load->form, EVD_MEASURE_DESIGN);
     return (struct evd_review_file){
         .content = evd_call_file(call),
+        .encoding = options.encoding,
         .choices = (void *)choices.bytes,
         .choice_count = choices.size_bytes / sizeof(struct evd_imported_choice),
         .recipes = given->recipes,

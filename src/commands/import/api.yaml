@@ -4,7 +4,7 @@ operations:
     summary: Import a file of references
     audit: Began an import
     description: |
-      The body is the file as it is, at most 250,000 records and 512 MiB; its format and encoding are detected. The whole
+      The body is the file as it is, at most 250,000 records and 512 MiB; its format is detected. The whole
       file is validated first. Each error of a `ValidationFailed` has a `code`, a `row`, a `column` and a message. A valid
       file starts an operation: poll `Location`, or send `Prefer: wait=30`.
 
@@ -70,7 +70,7 @@ queries:
   findDuplicates: True unless given. The import waits for a running duplicate search, and starts one with its last batch, which `duplicateSearchId` names. That merges only this import's records, and queues pairs of older ones. A dry run starts none. With false, its studies are a finding until a search covers them.
   fileName: The file's name, which the operation's report keeps.
   map: "`COLUMN=FIELD`: read this column or tag as that study field, such as `KW=headings`, or skip it with the field `ignore`. May be repeated."
-  encoding: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+  encoding: The file's character encoding, such as `Windows-1252`, or any name that `iconv -l` lists. A file needs it unless it is UTF-8, has a byte order mark or declares its own. Otherwise it is refused as `invalidUtf8`.
   headerRow: The row of a table that has the headings, as a spreadsheet numbers it. Detected unless given.
   sheet: The name of the workbook's sheet to read. Detected unless given.
   warned: Only rows with warnings.
@@ -117,7 +117,7 @@ types:
     description: How a file was read.
     members:
       format: The detected format.
-      encoding: The encoding that was given or assumed.
+      encoding: The encoding in which it was read.
       columns: The file's columns or tags.
       warned: Rows with warnings.
       filled: Rows that filled in empty fields of their study; 0 in a dry run.
