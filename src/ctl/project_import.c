@@ -338,7 +338,7 @@ static void show_stored(struct evd_ctl *ctl, const json_t *view) {
     print(evd_text_print(&ctl->arena, "Imported from %s at %s.", name[0] == '\0' ? "a file" : name,
                          evd_ctl_member(origin, "importedAt")));
     if (details == NULL)
-        evd_ctl_print_line("Its report was not kept, because it was imported before 0.7.0 was activated.");
+        evd_ctl_print_line("Its report was not kept, because an earlier release imported it.");
     else
         show_report(ctl, details);
     show_table(ctl, json_object_get(details, "readings"), readings, EVD_COUNT_OF(readings));

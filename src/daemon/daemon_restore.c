@@ -146,7 +146,7 @@ int evd_daemon_check_backup(const struct evd_config *config, FILE *out, char ret
         (void)fprintf(out, "Damaged full texts: %zu. The rest can be restored.\n", report.full_texts.file_count);
     if (!report.has_inventory)
         (void)fputs(
-            "INVENTORY is missing. The database can be read, but may be truncated. Backups have one since 0.4.0.\n",
+            "INVENTORY is missing. The database can be read, but may be truncated. Only very old backups lack one.\n",
             out);
     if (report.full_texts.file_count > 0 || !report.has_inventory) return EXIT_DAMAGED;
     (void)fputs("The backup is whole.\n", out);

@@ -88,7 +88,7 @@
  * then reads the service's record again. If the watermark is high enough by then, it writes nothing. Its epoch still
  * follows that watermark, as it would follow its own.
  *
- * 6. All this holds beside releases up to 0.7.0, which read the records and change their own in two transactions.
+ * 6. All this holds beside daemons that read the records and change their own in two transactions.
  *
  * A daemon relies only on the others' records, whose meaning has not changed: a lease ends at most its length after the
  * version that granted it was committed, and `seen` and `settled` were true before they were written.

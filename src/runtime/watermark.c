@@ -49,7 +49,7 @@
  *     silent daemon can write.
  *   - For finality by age, the daemons' clocks differ by less than LAG_MS. A daemon that the fleet finds skewed does
  *     not use that shortcut.
- *   - A seal holds only until a further set-back is recorded. Daemons of 0.7.0 and earlier record none.
+ *   - A seal holds only until a further set-back is recorded. Old stores may lack the record of one.
  */
 #include "evidenced/runtime/watermark.h"
 

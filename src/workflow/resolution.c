@@ -30,7 +30,7 @@ struct stored {
     struct evd_based_resolution based;
     int64_t form_seq; /* the form version that was current when the resolution was stored */
     bool exists;
-    bool is_unverified; /* stored before 0.4.0, which recorded neither its candidates nor its stale choices */
+    bool is_unverified; /* an old one, which records neither its candidates nor its stale choices */
 };
 
 static struct stored read_stored(struct evd_call *call, struct evd_resolution_source source) {

@@ -11,7 +11,7 @@
  *      second is full too, 32 overflow pages replace it, and a head's id decides which of them holds it. From then on,
  *      a full first page moves heads only to the overflow pages that its newly added heads belong to. So a Save of one
  *      answer writes at most two pages.
- *   3. A separate record for each head, as releases before 0.6.0 wrote it. Writing such a head deletes that record.
+ *   3. A separate record for each head, from before there were pages. Writing such a head deletes that record.
  */
 #ifndef EVIDENCED_WORKFLOW_ANSWER_HEADS_H
 #define EVIDENCED_WORKFLOW_ANSWER_HEADS_H
@@ -41,8 +41,8 @@ struct evd_author_heads *evd_author_heads_begin(struct evd_call *call, struct ev
 
 /**
  * An optional optimisation, to be called after the author's first two pages were fetched. If she has no page yet, one
- * store call checks whether she has ever saved on this study. If not, no head of hers can be a separate record (the
- * format before 0.6.0), and this and all later attempts skip the search for such records.
+ * store call checks whether she has ever saved on this study. If not, no head of hers can be a separate record,
+ * and this and all later attempts skip the search for such records.
  */
 void evd_author_heads_rule_out_separate(struct evd_call *call, struct evd_author_heads *author);
 

@@ -106,7 +106,8 @@ struct evd_outcome evd_chain_refuse_gap(struct evd_call *call, const struct evd_
  */
 const struct evd_operation *evd_reevaluation_begin(struct evd_call *call, evd_uuid head);
 
-/** The same for one or more heads. Several need EVD_LEVEL_SAFE_DEFAULTS: release 0.9.0 would unfence only the first. */
+/** The same for one or more heads. Several need EVD_LEVEL_SAFE_DEFAULTS: a daemon below it would unfence only the
+ * first. */
 const struct evd_operation *evd_reevaluation_begin_for(struct evd_call *call, struct evd_uuids heads);
 
 /**

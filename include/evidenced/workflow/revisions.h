@@ -4,7 +4,7 @@
  * A Save stores several revisions in one record, a *pack*, because each record has a large fixed cost in the store.
  * Every reference to a packed revision includes the pack's id. A reference without one means that the revision is a
  * record of its own. That holds for gold answers, adopted and mapped answers, revisions too large for a pack, and
- * everything written before 0.3.0.
+ * everything written before there were packs.
  */
 #ifndef EVIDENCED_WORKFLOW_REVISIONS_H
 #define EVIDENCED_WORKFLOW_REVISIONS_H

@@ -1,6 +1,6 @@
 /*
- * The bulk updates that changed one study. Row reports expire, and a study does not list the updates of 0.4.0 and
- * earlier, so either is taken as evidence.
+ * The bulk updates that changed one study. Row reports expire, and a study may not list an old update,
+ * so either is taken as evidence.
  */
 #include "commands/bulk/bulk.h"
 #include "evidenced/domain/references/study_fields.h"

@@ -110,7 +110,7 @@ static bool read_chunks(struct evd_call *call, const struct stream *stream, stru
         evd_reader_fetch(call);
         if (stored == NULL || stored->bytes.size_bytes != evd_file_chunk_bytes(content, number)) return false;
         evd_sha256_add(&run->digest, stored->bytes.bytes, stored->bytes.size_bytes);
-        /* Chunks that 0.3.0 wrote lack what makes them a file on the embedded store. */
+        /* Old chunks may lack what makes them a file on the embedded store. */
         struct evd_file_chunk chunk = evd_file_chunk_of(content, number, stored->bytes);
         chunk.base = stored->base;
         evd_dump_block_add(&run->block, EVD_IN_FILE_CHUNK, evd_bson_encode(&evd_type_file_chunk, &chunk, arena));

@@ -79,7 +79,7 @@ static void get_derive(struct evd_call *call) {
     state->resume_bytes = evd_access_log_resume_bytes(check, state->log);
     state->is_complete = evd_access_log_is_complete(check, state->log);
     state->is_held = check->is_held;
-    state->is_open_unconfirmed = check->is_open_unconfirmed && !check->is_held; /* 0.6.0 sets only the hold */
+    state->is_open_unconfirmed = check->is_open_unconfirmed && !check->is_held; /* a hold takes precedence */
 }
 
 const struct evd_command evd_get_access_check = {

@@ -189,7 +189,7 @@ static void write_decision(struct evd_call *call, struct deciding *state) {
         state->decision.exposure = evd_name_of(evd_exposure_worse(
             evd_vote_class(call->membership, update->study, state->decision.profile), state->by_messages));
         state->decision.unblinded = state->decision.exposure.value == EVD_EXPOSURE_INFORMED;
-        /* Release 0.9.0 rates a withdrawn vote if, and only if, its author votes again. */
+        /* Below this level, a withdrawn vote is rated if, and only if, its author votes again. */
         if (state->decision.withdrawn && evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS) {
             state->decision.cancels = evd_decision_cancels_vote(
                 &state->decision, entry_of(state), state->at.rules->profile->agreement, state->by_messages);

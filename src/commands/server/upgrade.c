@@ -107,7 +107,7 @@ const struct evd_command evd_inspect_upgrade = {.name = "InspectUpgrade",
                                                 .read = upgrade_read,
                                                 .derive = inspect_derive};
 
-/* Every start since 0.6.0 leaves an access check. An earlier release left nothing unless it had a project. */
+/* Every start leaves an access check. An old store may have none, so a project also shows that it was used. */
 static void new_store_read(struct evd_call *call) {
     const struct evd_scan scan = {.index = EVD_INDEX_known_projects, .limit = 1};
     const struct evd_access_check *check;

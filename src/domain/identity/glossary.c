@@ -39,7 +39,7 @@
  *     option.
  *   - Published form versions never change, and their times of publication are in the order of their numbers.
  *   - Names are equal if they differ only in case and outer spaces (evd_name_key).
- *   - Records from 0.7.0 or earlier have no ids. They get them on each read, from the outcome that had the name when it
+ *   - Old records have no ids. They get them on each read, from the outcome that had the name when it
  *     was written. If two outcomes have had that name, the result is marked as doubtful for a person to check.
  *   - A name that begins with an outcome, such as "Pain, 6 weeks", is taken apart once (synthesis's typed_titles.h).
  *   - No rule looks an id up by a past name. tools/arch-check lets only the folders called identity include
@@ -297,7 +297,7 @@ static void note_changed_names(struct evd_glossary *glossary, const struct evd_g
                 evd_uuid_equal(other->entry->scope, outcome->scope) && other->entry->main != outcome->main;
 }
 
-/* Up to 0.7.0, an option that was deleted and added again was the same. An outcome has a finding instead. */
+/* In versions without ids, an option that was deleted and added again is the same. An outcome has a finding instead. */
 static const struct evd_glossary_entry *continued_by(const struct evd_glossary *glossary,
                                                      const struct evd_glossary_entry *entry) {
     if (!entry->is_removed || evd_uuid_equal(entry->scope, evd_outcome_scope(entry->form))) return NULL;

@@ -98,7 +98,7 @@ struct evd_taken_letter {
     evd_uuid name, study;
     uint32_t number;
     bool is_lettered;
-    bool is_at_end; /* up to release 0.7.0, a version printed "Lund 2020 leftb" */
+    bool is_at_end; /* old saved versions print "Lund 2020 leftb" */
 };
 
 /* A study's wish for the label that it came with. Of those that wish for the same, the first of the best rank wins. */

@@ -66,7 +66,7 @@ bool evd_study_covers(const struct evd_study *study, evd_uuid id) {
 }
 
 bool evd_study_is_touched(const struct evd_study *study) {
-    /* Release 0.2.0 could raise the metadata version by several in one fill. */
+    /* In an old study, one fill may have raised the metadata version by several. */
     bool was_only_filled = study->base.version == 1 + study->fill_writes + study->maintenance_sequence;
     bool is_corrected = study->metadata_seq > study->fill_writes && !was_only_filled;
     return is_corrected || study->event_count > 0 || study->aliases.count > 0 || study->file_count > 0 ||

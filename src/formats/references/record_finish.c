@@ -158,7 +158,7 @@ static void remove_title_markup(struct evd_record_builder *builder, struct evd_s
     evd_buffer_add_text(&builder->slots[EVD_REFERENCE_TITLE].value, plain);
 }
 
-/* `source` notes what changes, so that the record still matches the study that release 0.3.0 made of it. */
+/* `source` notes what changes, so that the record still matches a study that was made without these revisions. */
 static void revise_fields(struct evd_record_builder *builder, struct evd_source_record *source) {
     struct evd_slot *type = &builder->slots[EVD_REFERENCE_TYPE];
     derive_paths(builder, source);

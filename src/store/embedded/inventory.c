@@ -2,7 +2,7 @@
  * The inventory of a backup. RocksDB takes a truncated manifest or log for the result of a crash, and would open an
  * incomplete copy without an error.
  *
- *   version 2           absent in version 1, which 0.4.0 wrote
+ *   version 2           absent in version 1
  *   SHA256 SIZE NAME    a file. No other line has three fields: scripts pass these to sha256sum
  *   lost NAME           a full text that was already damaged or missing
  *   sum SHA256          of the lines above; since version 2

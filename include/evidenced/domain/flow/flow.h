@@ -134,7 +134,7 @@ struct evd_flow_warning_key {
     enum evd_flow_warning_kind kind;
     const char *cause; /* static */
     evd_uuid subjects; /* a digest of its ids and numbers */
-    /* As 0.8.0 worded it, for its dismissals; empty: the same. It is inline, because the cache copies keys. */
+    /* Its former words, for dismissals without a key; empty: the same. It is inline, because the cache copies keys. */
     char old_sentence[EVD_LIMIT_NAME_BYTES + 200];
 };
 

@@ -12,7 +12,7 @@ struct evd_form_history {
     size_t count;
 };
 
-/** Adds the excuses that only the form's head has, as of its last write. Release 0.7.0 wrote no event for them. */
+/** Adds the excuses that only the form's head has, as of its last write. An old excuse has no event. */
 struct evd_form_history evd_form_history_with_excuses(struct evd_form_history history, const struct evd_form *form,
                                                       struct evd_arena *arena);
 

@@ -18,7 +18,7 @@ struct evd_glossary_entry {
     evd_uuid list;                         /* the id of its question */
     const struct evd_glossary_entry *main; /* itself, or the one that another question lists under the same label */
     struct evd_text label, first_label;
-    struct evd_text imported_title; /* of an outcome, in its file; empty unless 0.9.0 or later imported it */
+    struct evd_text imported_title; /* of an outcome, in its file; empty unless its import stored one */
     int64_t first_seq, last_seq;    /* of the versions that have it */
     int64_t last_asked_seq;         /* a question may still be asked when its label no longer names its results */
     int64_t dropped_ms;             /* when the version after that was published; 0: it is still asked */

@@ -18,7 +18,7 @@ struct evd_instance_facts {
     bool is_outcome;                 /* its name is that of an outcome of its form */
     bool is_judged;                  /* its name may begin with an outcome of any form */
     bool is_open;                    /* its name has not been looked up */
-    bool is_old;                     /* it was named under 0.7.0 or earlier */
+    bool is_old;                     /* it was named in gold that stores no ids */
     int64_t seen_seq;                /* the version of the form in which it was named; 0: unknown */
     int64_t earlier_ms, earlier_seq; /* when and in which version the first reviewer typed it; 0: unknown */
     struct evd_text arm_name;

@@ -50,7 +50,7 @@ const struct evd_person *evd_member_person(const struct evd_person *of_account, 
 bool evd_person_add_alias(struct evd_person *person, const struct evd_membership *member, struct evd_arena *arena);
 void evd_person_remove_alias(struct evd_person *person, const struct evd_membership *member, struct evd_arena *arena);
 
-/** The id that all installations of evidenced-local up to 0.4.0 have in common, and which so identifies nobody. */
+/** Is it the id that all old installations of evidenced-local share? That id identifies nobody. */
 bool evd_account_is_shared(evd_uuid account);
 
 #endif

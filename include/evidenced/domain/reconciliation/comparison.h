@@ -86,7 +86,7 @@ struct evd_comparison {
     int64_t reconciled_seq; /* the form version that a reconciler has answered on; may be 0 */
     enum evd_comparison_rules rules;
     struct evd_arm_lineup *arms; /* NULL: arms line up by their names alone */
-    bool by_duty;          /* false as in 0.8.0: every blank is compared, and so are answers under a removed outcome */
+    bool by_duty;          /* false in old gold: every blank is compared, and so are answers under a removed outcome */
     bool awaits_successor; /* so the additions are not left to the reconciler */
     struct evd_candidate *candidates;
     size_t candidate_count;

@@ -18,7 +18,7 @@ struct evd_author_list {
     struct evd_author {
         uint16_t start, comma, end; /* in the key; without a comma, that is at the end */
     } people[EVD_COMPARED_AUTHORS];
-    uint8_t count; /* 0 for no key, and for one that 0.3.0 stored: the title key of the list's start */
+    uint8_t count; /* 0 for no key, and for an old one, which is the title key of the list's start */
     bool is_group;
 };
 

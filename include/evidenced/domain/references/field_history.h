@@ -11,7 +11,7 @@ void evd_study_note_changes(struct evd_study *study, const struct evd_study *bef
 
 /**
  * The study with the year that it had at that stamp: itself, or else a copy in the arena. NULL for NULL.
- * Releases up to 0.8.0 kept no former years, so their corrections hold for all earlier times.
+ * A correction that stored no former year holds for all earlier times.
  */
 const struct evd_study *evd_study_with_year_at(const struct evd_study *study, evd_stamp stamp, struct evd_arena *arena);
 

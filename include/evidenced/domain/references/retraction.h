@@ -35,7 +35,7 @@ struct evd_text evd_retraction_in_note(struct evd_text note);
 /** Likewise for an expression of concern. */
 struct evd_text evd_concern_in_note(struct evd_text note);
 
-/** The note up to what a screening tool added to it. Release 0.4.0 stored that in `retraction` too. Borrows. */
+/** The note up to what a screening tool added to it. An old study's `retraction` may have that too. Borrows. */
 struct evd_text evd_note_without_votes(struct evd_text note);
 
 /** A short citation of a notice, for the paper that it names. In the arena. */

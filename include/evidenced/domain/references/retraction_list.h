@@ -90,7 +90,7 @@ bool evd_listed_is_replaced(const struct evd_retraction_shard *shard, evd_uuid p
 struct evd_retraction_match *evd_listed_match(const struct evd_retraction_shard *shard, evd_uuid title, int64_t year,
                                               struct evd_arena *arena);
 
-/** Has this `retraction` or `concern` the form that the list gives? Release 0.6.0 stored nothing else about its source.
+/** Has this `retraction` or `concern` the form that the list gives? An old mark has no other sign of its source.
  */
 bool evd_mark_is_listed(struct evd_text mark);
 

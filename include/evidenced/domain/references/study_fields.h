@@ -25,10 +25,10 @@ enum {
     EVD_FIELDS_KEYWORDS = 0x2000,
     EVD_FIELDS_DETAILS = 0x3C00, /* volume, issue, pages and keywords, which the first release did not store */
     EVD_FIELDS_YEAR = 0x4000,
-    EVD_FIELDS_EXTENDED = 0x1F8000, /* the six after the year, which release 0.3.0 did not store */
+    EVD_FIELDS_EXTENDED = 0x1F8000, /* the six after the year, which old studies lack */
     EVD_FIELDS_RETRACTION = 0x80000,
     EVD_FIELDS_CONCERN = 0x1000000,
-    EVD_FIELDS_DESCRIPTIVE = 0x1E00000, /* the last four, which release 0.4.0 did not store */
+    EVD_FIELDS_DESCRIPTIVE = 0x1E00000, /* the last four, which were added after those */
     EVD_FIELDS_ALL = 0x1FFFFFF
 };
 

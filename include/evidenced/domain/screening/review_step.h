@@ -47,8 +47,8 @@ bool evd_step_was_ready_at(const struct evd_study *study, evd_uuid form, evd_sta
 bool evd_step_was_ever_ready(const struct evd_study *study, evd_uuid form);
 
 /**
- * Was a review requested of this person (nil: of anybody) at the stamp? Releases before 1.0.0 stored no periods. Their
- * open requests count at every earlier stamp, and those that they ended at none.
+ * Was a review requested of this person (nil: of anybody) at the stamp? An old request has no period. It counts
+ * at every earlier stamp while it is open, and at none once it has ended.
  */
 bool evd_step_was_requested_at(const struct evd_study *study, evd_uuid form, evd_uuid person, evd_stamp stamp);
 

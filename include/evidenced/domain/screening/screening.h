@@ -58,7 +58,8 @@ evd_uuid evd_screening_first_voter(const struct evd_study *study, const struct e
 /** Was the entry's outcome evaluated under the profile's current version and policy, and by today's rules? */
 bool evd_screening_is_current(const struct evd_profile_summary *entry, const struct evd_profile *profile);
 
-/** Is the outcome one that 0.2.0 stored wrongly: a tie as Pending, or an adjudication voided by a change of mode? */
+/** Is the outcome one that old rules stored wrongly: a tie as Pending, or an adjudication voided by a change of mode?
+ */
 bool evd_screening_has_old_rules(const struct evd_profile_summary *entry, const struct evd_profile *profile);
 
 /**

@@ -38,8 +38,8 @@ struct evd_answer evd_external_answer(const struct evd_external_value *value, st
 void evd_external_values_sort(struct evd_external_value *values, size_t count);
 
 /**
- * Note on a value the outcomes whose results its row could not load. They are no values of their own, because release
- * 0.7.0 would take those for ids or answers. Borrows the texts.
+ * Note on a value the outcomes whose results its row could not load. They are no values of their own, because those
+ * are ids or answers. Borrows the texts.
  */
 void evd_external_value_add_untaken(struct evd_external_value *value, const struct evd_untaken_outcome *outcomes,
                                     size_t count, struct evd_arena *arena);

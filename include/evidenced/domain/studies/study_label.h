@@ -17,7 +17,7 @@
  */
 struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena);
 
-/** The label of release 0.6.0, which gave "Lund 2020 left" a second year. Empty for any other kind of name. */
+/** The label in old saved versions, which gave "Lund 2020 left" a second year. Empty for any other kind of name. */
 struct evd_text evd_study_former_label(const struct evd_study *study, struct evd_arena *arena);
 
 /** The part of a label before the year. Borrows from the study. */

@@ -50,7 +50,7 @@ static void complete_new(struct evd_call *call, struct edit *edit, struct evd_re
         edit->sorting = evd_arm_sorting_of_sides(edit->sorting, edit->plan->sorting, edit->definition, naming.arena);
 }
 
-/* Gives the request its ids. A daemon of 0.7.0 may drop them, and then its labels are read by their time. */
+/* Gives the request its ids. */
 static void identify(struct evd_call *call, struct edit *edit) {
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_uuids forms = {edit->definition == NULL ? NULL : &edit->definition->form,

@@ -143,7 +143,7 @@ static const struct evd_listed_outcome *without_first_statements(const struct ev
     if (was->event == NULL) {
         if (reverses(is->event, was)) return rest;
         rest->event = NULL;
-        /* The event took the direction's place, or the direction is its copy for release 0.6.0. */
+        /* The event took the direction's place, or the direction is an old form's copy of it. */
         if (is->direction.value == 0 || is->direction.value == evd_direction_of_event(is->event->is.value))
             rest->direction = was->direction;
     } else if (was->event->name.size_bytes == 0 && was->event->is.value == is->event->is.value)

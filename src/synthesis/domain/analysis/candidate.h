@@ -156,7 +156,7 @@ bool evd_candidate_is_choice(const struct evd_candidate *candidate, const struct
 bool evd_candidate_is_chosen(const struct evd_candidate *candidate, const struct evd_analysis_choice *choice,
                              struct evd_arena *scratch);
 
-/** Has it a description, and does the choice name it by a label without one, as release 0.8.0 did? */
+/** Has it a description, and does the choice name it by a label without one, as old choices do? */
 bool evd_candidate_was_chosen_undescribed(const struct evd_candidate *candidate,
                                           const struct evd_analysis_choice *choice, struct evd_arena *scratch);
 

@@ -382,7 +382,7 @@ static bool has_change_on_lower_scale(const struct search *search) {
     return false;
 }
 
-/* Release 0.8.0 took an arm's described rows for repeats, so the study's other results were pooled instead. */
+/* An arm's described rows were once taken for repeats, so the study's other results were pooled instead. */
 static bool was_repeat(const struct evd_candidate *own, struct evd_candidates all) {
     const struct evd_study_result *result = own->first;
     if (result->type == EVD_RESULT_ESTIMATE || result->effect != 0 || evd_uuid_is_nil(result->variant)) return false;

@@ -121,8 +121,8 @@ const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analys
 }
 
 /*
- * Twins were unusable up to release 0.6.0, and an arm's described rows up to 0.8.0, so another result of the study was
- * pooled. It keeps its row until somebody chooses. Returns whether any twin waits.
+ * Twins and an arm's described rows were once unusable, so an old analysis pooled another result of the
+ * study. It keeps its row until somebody chooses. Returns whether any twin waits.
  */
 static bool defer_bare_twins(struct evd_candidates all, const struct evd_analysis_choice *choice,
                              struct evd_arena *arena) {

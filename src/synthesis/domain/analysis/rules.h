@@ -49,7 +49,7 @@ struct evd_analysis_rules {
     struct evd_conversion_choices conversions;
     const struct evd_sd_donors *donors; /* NULL until the rows with their own SDs are known */
     bool asks_change; /* beside the other rows, a change whose direction nobody has stated must wait */
-    /* The definition has times such as "Effect 2", as a script written for 0.8.0 does, but no result has such a time.
+    /* The definition has times such as "Effect 2", as one for an old import does, but no result has such a time.
      */
     bool names_effects;
     struct evd_known_times *known_times; /* what evd_analysis_time has found so far */

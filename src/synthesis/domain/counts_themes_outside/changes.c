@@ -86,7 +86,7 @@ static int tag_of(const struct evd_synthesis_group *group) {
     return group->key.size_bytes == 0 ? 0 : group->key.bytes[0];
 }
 
-/* Up to 0.7.0 an outcome's key was its name. It is now its id. */
+/* In an old version, an outcome's key is its name and not its id. */
 static evd_uuid earlier_id(const struct evd_synthesis_summary *before, const struct evd_uuid_map *unmatched,
                            const struct evd_synthesis_group *group) {
     if (evd_uuid_map_get(unmatched, group_id(group)) != NULL || tag_of(group) != EVD_COUNT_KEY_OUTCOME)

@@ -44,7 +44,7 @@ static evd_uuid dated_id(evd_uuid key, const struct evd_arm_assignment *assignme
     return evd_uuid_derive("assignment", parts, EVD_COUNT_OF(parts));
 }
 
-/* 0 for an entry of 0.7.0 or earlier. */
+/* 0 for an old entry, which has no time. */
 static int64_t sorted_ms(const struct evd_analysis_plan *plan, evd_uuid key,
                          const struct evd_arm_assignment *assignment) {
     const struct evd_dated_assignment *date = EVD_LIST_FIND(plan->arm_dates, assignment, dated_id(key, assignment));

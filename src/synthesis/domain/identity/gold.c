@@ -72,7 +72,7 @@ static struct evd_title_word outcome_of(const struct identifying *run, const str
     for (size_t i = 0; i < instance->outcomes.count; i++) {
         const struct evd_named_id *stored = &instance->outcomes.items[i];
         if (!evd_uuid_equal(stored->form, form)) continue;
-        /* Up to 0.7.0, sorting a name that its outcome had given up took it from that outcome. */
+        /* In gold without ids, sorting a name that its outcome had given up takes it from that outcome. */
         if (run->study->is_old && evd_glossary_holder(run->glossary, word.scope, stored->name, run->arena) == NULL &&
             is_sorted(run, form, stored->name, false))
             return (struct evd_title_word){0};
@@ -141,7 +141,7 @@ static void add_judged(const struct identifying *run, struct evd_element_identit
     if (start == 0) EVD_LIST_PUT(run->arena, identity->judged, NULL, &judged);
 }
 
-/* An option means the outcome that had its first label. Up to 0.7.0, each new label was read afresh. */
+/* An option means the outcome that had its first label. In versions without ids, each new label is read afresh. */
 static void add_judged_option(const struct identifying *run, struct evd_element_identity *identity,
                               const struct evd_glossary_entry *option, evd_uuid form) {
     const struct evd_label_span *first = option->first_span;

@@ -170,7 +170,7 @@ static bool is_used(const struct evd_analysis_definition *definition, struct evd
 }
 
 /*
- * Up to release 0.8.0 an import joined the values in which a study's rows differ, and numbered effects in their time.
+ * An old import joined the values in which a study's rows differ, and numbered effects in their time.
  * Without such a time, a semicolon may be the sheet's own, so only a question that the analysis uses is reported.
  */
 static void check_joined_descriptions(const struct search *search, const struct evd_study_data *study) {
@@ -337,7 +337,7 @@ static void check_exclusion(const struct search *search, evd_uuid study, const s
                  "wrong, put it back."));
 }
 
-/* Records of 0.7.0 or earlier. */
+/* Records without ids. */
 
 static void check_typed_outcomes(const struct search *search, const struct evd_study_data *study) {
     for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {

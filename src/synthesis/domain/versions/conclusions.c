@@ -151,7 +151,7 @@ static bool have_other_results(const struct evd_grade_conclusion *before, const 
 static bool times_differ(const struct evd_grade_conclusion *earlier, const struct evd_grade_conclusion *later,
                          struct evd_arena *arena) {
     const struct evd_text before = earlier->time, after = later->time;
-    /* Equal words need no last time, which is only guessed for a version of 0.8.0 or earlier. */
+    /* Equal words need no last time, which is only guessed for a version that stores none. */
     if (before.size_bytes == 0 || after.size_bytes == 0 || evd_text_equal(before, after)) return false;
     const struct evd_meta_time was = evd_meta_time_of(evd_conclusion_last_time(earlier, arena)),
                                is = evd_meta_time_of(evd_conclusion_last_time(later, arena));

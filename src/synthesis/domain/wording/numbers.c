@@ -70,7 +70,7 @@ double evd_shown_number(struct evd_text text) {
     char digits[NUMBER_BYTES + 1] = {0};
     if (text.size_bytes == 0 || text.size_bytes > NUMBER_BYTES) return NAN;
     memcpy(digits, text.bytes, text.size_bytes);
-    return evd_meta_bounded(strtod(digits, NULL)); /* versions saved by 0.6.0 hold DBL_MAX rounded up */
+    return evd_meta_bounded(strtod(digits, NULL)); /* old saved versions hold DBL_MAX rounded up */
 }
 
 struct evd_text evd_numbers_without_excess_digits(struct evd_text text, struct evd_arena *arena) {

@@ -33,7 +33,7 @@ static void remove_settled_notes(const struct evd_revman_builder *builder, struc
     }
 }
 
-/* Release 0.6.0 read the exported table as a sheet, so scripts give its direction. */
+/* Scripts may give the exported table a direction, as they do a sheet. */
 static void take_directions(const struct evd_review_file *file, struct evd_imported_review *review) {
     enum evd_benefit_direction given = 0;
     for (size_t i = 0; i < file->choice_count; i++)

@@ -47,7 +47,7 @@ struct evd_sheet_column {
     bool is_hidden;
     bool is_chosen;          /* a person gave its role */
     bool is_beside_estimate; /* an arm's size, where the arms have no results */
-    bool is_lone_judgement;  /* a risk of bias that release 0.6.0 read as text, such as a sheet's only one */
+    bool is_lone_judgement;  /* a risk of bias that may be mere text, such as a sheet's only one */
     bool describes_design;   /* a description in which a design may be noticed */
     struct {
         const char *yes, *no, *empty;

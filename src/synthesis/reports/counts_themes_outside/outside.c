@@ -150,7 +150,7 @@ static const struct evd_outside_figure *fetch_figure(const struct evd_synthesis_
     return figure;
 }
 
-/* Releases up to 0.7.0 stored figures without decoding them. A figure never changes, so the outcome is cached. Of the
+/* An old figure was stored without being decoded. A figure never changes, so the outcome is cached. Of the
  * picture's bytes, only the size is set, and one without room has nothing else. False if the figure is missing. */
 static bool inspect_figure(const struct evd_synthesis_reading *reading, struct evd_picture *ret_picture) {
     struct evd_call *call = reading->call;

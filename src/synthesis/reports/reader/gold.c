@@ -135,7 +135,7 @@ static void want_sources(struct evd_call *call, const struct evd_gold_snapshot *
     }
 }
 
-/* Gold of 0.7.0 or earlier may need the publications before it. Each round reads one more of every study. */
+/* Gold without ids may need the publications before it. Each round reads one more of every study. */
 static void prefetch_earlier(const struct reading *reading, const size_t *read, size_t count) {
     const struct evd_gold_snapshot **earlier =
         EVD_NEW_ARRAY(evd_call_arena(reading->call), const struct evd_gold_snapshot *, count);

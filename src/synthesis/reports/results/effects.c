@@ -62,7 +62,7 @@ static const struct {
     {.name = "se", .of = STUDY, .measure = EVD_MEASURE_SE},
 };
 
-/* A form with only the measures of release 0.3.0 keeps that release's columns. */
+/* A form with only the first measures keeps the narrower table that earlier exports had. */
 static bool has_more_columns(const struct evd_results_page *page) {
     return page->form->dataset.measures >= EVD_MEASURE_BIT(EVD_MEASURE_BIAS_OVERALL + 1);
 }

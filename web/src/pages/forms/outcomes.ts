@@ -13,7 +13,7 @@ export function withStoredOutcomes(questions: Question[], base: Question[], stor
   return own && now?.id === own.id && isUntouched ? update(questions, own.id, { options: now.options }) : questions;
 }
 
-/** Of the sample form, which releases up to 0.4.0 gave a new project. */
+/** Of the sample form, which old projects began with. */
 const SAMPLE_OUTCOMES = [
   { id: 'outcome', label: 'Outcomes', kind: 'unit' },
   { id: 'outcomeArm', label: 'Measured in', kind: 'reference' },
@@ -44,7 +44,7 @@ function tableQuestions(templates: Templates, existing: Question[], arms?: Quest
 const conditionOf = (questions: Question[], measure: Question['measures']) =>
   questions.find(({ measures, parent }) => measures === measure && parent)?.parent;
 
-/** Tables that release 0.5.0 made ask for a subgroup only in rows without an arm. Undefined if nothing is missing. */
+/** Some old tables ask for a subgroup only in rows without an arm. Undefined if nothing is missing. */
 export function withArmSubgroups(questions: Question[]): Question[] | undefined {
   const subgroup = questions.find(({ measures }) => measures === 'subgroup');
   const [own, ofArms] = [subgroup?.parent, conditionOf(questions, 'arm')];
@@ -87,7 +87,7 @@ export function withRowQuestion(questions: Question[]): Question[] | undefined {
   return inOrder(new FormTree([...questions, added], []));
 }
 
-/** Tables from before release 0.5.0 ask for the direction of benefit only for unlisted outcomes. Undefined for others. */
+/** Some old tables ask for the direction of benefit only for unlisted outcomes. Undefined for others. */
 export function withOwnDirections(questions: Question[]): Question[] | undefined {
   const list = outcomeListOf(questions);
   const direction = questions.find(({ measures }) => measures === 'direction');

@@ -19,7 +19,7 @@ export function NewProjectPage(user: User) {
       name: textOf(data, 'name'),
       roles: reviews ? ['admin', 'reviewer'] : ['admin'],
     });
-    // During an upgrade this may reach 0.9.0, which needs to be told.
+    // During an upgrade this may reach the previous release, which needs to be told.
     const body = { ...review, blinding: 'strict' };
     const { id } = await command<{ id: string }>(
       { label: `Create “${body.name}”`, path: '/v1/projects', body },

@@ -13,6 +13,6 @@ export function sourceOf(
   return time ? (saved.find(({ asOf }) => asOf === time)?.id ?? DOWNLOAD) : (saved[0]?.id ?? DAY);
 }
 
-/** Before 0.9.0, a version did not store the results under other models, which its manuscript prints. */
+/** An old version did not store the results under other models, which its manuscript prints. */
 export const isIncomplete = (version?: { softwareVersion?: string }): boolean =>
   /^0\.[6-8]\./.test(version?.softwareVersion ?? '');

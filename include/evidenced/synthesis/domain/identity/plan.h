@@ -2,7 +2,7 @@
  * Analyses, sortings and rows of findings with their ids and present labels. Pure.
  *
  * Such a record is *labelled*: each name is the present label, and `ids` says what it refers to. Rules take only
- * labelled records, and commands store them. One without ids, from 0.7.0 or earlier, gets them here from who had its
+ * labelled records, and commands store them. An old one without ids gets them here from who had its
  * names then.
  */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_IDENTITY_PLAN_H

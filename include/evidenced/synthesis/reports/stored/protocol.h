@@ -26,7 +26,7 @@ struct evd_outcome evd_protocol_read(struct evd_call *call, evd_stamp cut, unsig
 struct evd_outcome evd_protocol_history_read(struct evd_call *call, struct evd_protocol_history *ret_history);
 
 /**
- * An edit through release 0.6.0 omits the kind of question and the subjects, which no edit can remove. This returns
+ * An old entry may lack the kind of question and the subjects, which no edit can remove. This returns
  * such an entry with those of an earlier one, and any other entry or NULL as it is. May fetch.
  */
 const struct evd_protocol_entry *evd_protocol_entry_read_scope(struct evd_call *call,

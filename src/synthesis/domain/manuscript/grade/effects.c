@@ -124,7 +124,7 @@ static struct evd_grade_number_needed *add_number_needed(struct evd_grade_cells 
                                                  .worst = needed_of(needed.worst, arena),
                                                  .text = evd_number_needed_text(needed, arena)};
     struct evd_grade_cell *cell = &cells->row->cells.items[EVD_GRADE_COLUMN_DIFFERENCE];
-    /* Versions store the table, and release 0.7.0 reads no more lines. */
+    /* Versions store the table, whose cells have a limit of lines. */
     if (3 * evidence->effect_count <= EVD_GRADE_CELL_LINES)
         evd_grade_line(cells, EVD_GRADE_COLUMN_DIFFERENCE, view.text.bytes);
     else

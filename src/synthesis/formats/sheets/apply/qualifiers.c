@@ -6,7 +6,7 @@
 
 enum { MOST_VALUES = 20, VALUE_BYTES = 80 };
 
-/* `answer` is what holds until a person says, as in release 0.6.0. Without one, the import waits. */
+/* `answer` is what holds until a person says. Without one, the import waits. */
 static struct evd_imported_question question_of(enum evd_column_role role) {
     static struct evd_imported_option directions[] = {OPTION("lower", "Lower is better"),
                                                       OPTION("higher", "Higher is better"),

@@ -340,7 +340,7 @@ static bool has_several_names(struct evd_sheet_reader *reader, struct evd_sheet_
     return false;
 }
 
-/* Up to release 0.8.0 such a column was ignored. That stays so where a person has named the one intervention. */
+/* Such a column is ignored where a person has named the one intervention. */
 static bool names_exposures(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
     const struct evd_recipe_source *source =
         place->sheet->block_count == 0 ? NULL : evd_sheet_exposure_source(place->sheet->blocks);

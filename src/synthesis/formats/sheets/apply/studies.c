@@ -105,7 +105,7 @@ static size_t domain_of(struct evd_sheet_reader *reader, const struct evd_sheet_
     return column->item = *at;
 }
 
-/* Release 0.6.0 read a lone column as text, so its faults do not hold up a script. */
+/* A lone column may be mere text, so its faults do not hold up a script. */
 static void refuse_judgement(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                              const struct evd_sheet_column *column, const char *problem) {
     if (!column->is_lone_judgement) {

@@ -1,4 +1,4 @@
-/* Results that no heading names as such, but that the numbers show. Release 0.7.0 did not read them. */
+/* Results that no heading names as such, but that the numbers show. */
 #include "synthesis/formats/sheets/propose/propose.h"
 
 #include <math.h>

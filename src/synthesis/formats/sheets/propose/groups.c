@@ -210,7 +210,7 @@ static bool ask_if_arms(struct evd_sheet_reader *reader, const struct evd_result
     return equals(answer, "arms");
 }
 
-/* Two means of no arm, with sizes under longer headings. Release 0.6.0 read two outcomes. False if there are none. */
+/* Two means of no arm, with sizes under longer headings. False if there are none. */
 static bool pair_means(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet, bool has_arm_rows) {
     const struct evd_sheet_column *pair[2];
     size_t count = 0;

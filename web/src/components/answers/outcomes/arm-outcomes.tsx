@@ -9,7 +9,7 @@ import { ListStatus } from './list-status';
 import { NameInput } from './name-input';
 import { OutcomeTable } from './outcome-table';
 
-/** In forms made from the templates of 0.3.0. The table does this by itself. */
+/** In forms made from old templates. The table does this by itself. */
 const OBSOLETE_HELP = 'Give an outcome the same name in every arm. Add it again for each further time point.';
 
 /** `node` has the arms, and `unit` is their list of results. */
