@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { cpSync, existsSync, lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Daemon } from './daemon.js';
+import { confirmAccess } from './integrity.js';
 import { dumpDatabase, loadDatabase } from './mongodb.js';
 import { Recording, recordedClock, type Results } from './recording.js';
 
@@ -114,16 +115,19 @@ export class ReplayingDaemon extends Daemon {
     recordedClock['EVIDENCED_CLOCK_OFFSET_MS'] = String(this.#offsetMs);
   }
 
-  override restart(environment: Options = {}, overrides: Options = {}): Promise<void> {
+  override async restart(environment: Options = {}, overrides: Options = {}): Promise<void> {
     if (this.released === null) {
+      const isFirstStart = !this.#hasUpgraded;
       this.#hasUpgraded = true;
       this.#recording.end();
-      return super.restart({ ...recordedClock, ...environment }, overrides);
+      await super.restart({ ...recordedClock, ...environment }, overrides);
+      // The daemon takes collections that were loaded for a restored backup.
+      if (isFirstStart && this.store !== 'embedded') confirmAccess(this);
+      return;
     }
     assert.ok(!this.#hasUpgraded, 'a recorded release cannot run after this build');
     this.#runs++;
     this.#recording.isReleaseRunning = true;
-    return Promise.resolve();
   }
 
   override signal(name: NodeJS.Signals): void {
