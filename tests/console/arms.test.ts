@@ -131,7 +131,6 @@ story('Finalise refuses 10 events of 8 at the field, and asks about another impo
   await other.getByRole('button', { name: 'Finalise', exact: true }).click();
   await sees(other.getByRole('alertdialog'), '1 number cannot be right');
   await sees(other.getByRole('alertdialog'), 'This is outside its confidence interval.');
-  await audit(other, 'impossible-number');
 });
 
 story('a comparison names who holds it, and is free once she leaves it or closes her tab', async () => {

@@ -71,7 +71,7 @@ for (const [team, target] of [
   });
 }
 
-test('the numbers of a renamed arm are no corrections', async () => {
+test('of a renamed arm, only the corrected number is a correction', async () => {
   const made = await Amending.of(daemon, 1);
   await made.analyse(at('8 weeks'));
   const version = await body(made.review.admin.post(`${made.review.path}/versions`, { name: 'Submitted' }));
@@ -80,7 +80,7 @@ test('the numbers of a renamed arm are no corrections', async () => {
   const { corrections }: Schemas['ReviewChanges'] = await made.get(`versions/${version.id}/changes`);
   assert.deepEqual(
     corrections.map(({ arm, before, after }) => `${arm}: ${before?.value ?? 'none'} > ${after?.value ?? 'none'}`),
-    ['Aspirin: none > 13', 'Drug: 31 > none'],
+    ['Aspirin: 31 > 13'],
   );
 });
 
