@@ -162,12 +162,12 @@ static enum evd_ctl_exit report(struct evd_ctl *ctl, struct evd_ctl_answer *resp
     return status;
 }
 
-static struct evd_text address_of(struct evd_ctl *ctl, const char *route) {
+static struct evd_text address_of(struct evd_ctl *ctl, const char *route, bool has_answers) {
     static const enum evd_ctl_option passed[] = {EVD_CTL_OPTION_DELIMITER, EVD_CTL_OPTION_ENCODING,
                                                  EVD_CTL_OPTION_SHEET,     EVD_CTL_OPTION_REVIEWER,
                                                  EVD_CTL_OPTION_DECISION,  EVD_CTL_OPTION_SOURCE};
-    static const enum evd_ctl_option repeated[] = {EVD_CTL_OPTION_MAP, EVD_CTL_OPTION_COLUMN, EVD_CTL_OPTION_MEMBER,
-                                                   EVD_CTL_OPTION_CODING, EVD_CTL_OPTION_PICK};
+    static const enum evd_ctl_option repeated[] = {EVD_CTL_OPTION_MAP,    EVD_CTL_OPTION_COLUMN, EVD_CTL_OPTION_MEMBER,
+                                                   EVD_CTL_OPTION_CODING, EVD_CTL_OPTION_PICK,   EVD_CTL_OPTION_ANSWER};
     struct evd_buffer path;
     evd_buffer_init(&path, &ctl->arena, 0);
     evd_buffer_add_text(&path, evd_text_from(route));
@@ -177,16 +177,20 @@ static struct evd_text address_of(struct evd_ctl *ctl, const char *route) {
     for (size_t i = 0; i < EVD_COUNT_OF(passed); i++)
         if (evd_ctl_has(ctl, passed[i]))
             evd_ctl_query(&path, evd_ctl_options[passed[i]].name, evd_text_from(evd_ctl_value(ctl, passed[i])));
-    for (size_t i = 0; i < EVD_COUNT_OF(repeated); i++)
+    for (size_t i = 0; i < EVD_COUNT_OF(repeated); i++) {
+        if (repeated[i] == EVD_CTL_OPTION_ANSWER && !has_answers) continue;
         for (size_t at = 0; evd_ctl_value_at(ctl, repeated[i], at) != NULL; at++)
             evd_ctl_query(&path, evd_ctl_options[repeated[i]].name,
                           evd_text_from(evd_ctl_value_at(ctl, repeated[i], at)));
+    }
     return evd_text_copy(&ctl->arena, evd_buffer_text(&path));
 }
 
 enum evd_ctl_exit evd_ctl_bulk_add_options(struct evd_ctl *ctl, struct evd_ctl_call *call) {
-    call->path = address_of(ctl, call->path).bytes;
-    return evd_ctl_needs_import_line(ctl) ? evd_ctl_import_line_add(ctl, call) : EVD_CTL_DONE;
+    const struct evd_text address = address_of(ctl, call->path, true);
+    const bool needs_line = evd_ctl_needs_import_line(ctl, address);
+    call->path = needs_line ? address_of(ctl, call->path, false).bytes : address.bytes;
+    return needs_line ? evd_ctl_import_line_add(ctl, call) : EVD_CTL_DONE;
 }
 
 enum evd_ctl_exit evd_ctl_bulk_run(struct evd_ctl *ctl, struct evd_ctl_call call) {

@@ -11,16 +11,33 @@
 
 enum { IMPORTING_SECONDS = 900, SHOWN_OPTIONS = 12 };
 
-static struct evd_text query_of(struct evd_ctl *ctl) {
+/* `answers` is JSON, or NULL if they go before the file. */
+static struct evd_text query_of(struct evd_ctl *ctl, const char *answers) {
     const char *path = ctl->operands[0], *slash = strrchr(path, '/'), *name = evd_ctl_value(ctl, EVD_CTL_OPTION_NAME);
     const char *encoding = evd_ctl_value(ctl, EVD_CTL_OPTION_ENCODING);
     const struct evd_text file_name = evd_text_from(slash == NULL ? path : slash + 1);
     struct evd_buffer query;
     evd_buffer_init(&query, &ctl->arena, 256);
+    if (answers != NULL) evd_ctl_query(&query, "answers", evd_text_from(answers));
     if (encoding != NULL) evd_ctl_query(&query, "encoding", evd_text_from(encoding));
     if (name != NULL) evd_ctl_query(&query, "name", evd_text_from(name));
     if (strcmp(path, "-") != 0 && evd_text_is_utf8(file_name)) evd_ctl_query(&query, "fileName", file_name);
     return evd_buffer_text(&query);
+}
+
+/* Puts the answers in the query, or else before the call's file. */
+static enum evd_ctl_exit place_answers(struct evd_ctl *ctl, struct evd_ctl_call *call, struct evd_text *ret_query) {
+    json_t *answers = evd_ctl_answers_new(ctl);
+    char *json = answers == NULL ? NULL : json_dumps(answers, JSON_COMPACT);
+    json_decref(answers);
+    if (json == NULL) return evd_ctl_misuse(ctl, "--answer takes ID=VALUE, as in --answer control=Placebo.");
+    const struct evd_text query = query_of(ctl, json);
+    const char *path = evd_ctl_call_of(ctl, EVD_CTL_PATH_PREVIEW_PROJECT_IMPORT, NULL, NULL).path;
+    free(json);
+    const bool needs_line =
+        evd_ctl_needs_import_line(ctl, evd_text_print(&ctl->arena, "%s" EVD_TEXT_FMT, path, EVD_TEXT_ARG(query)));
+    *ret_query = needs_line ? query_of(ctl, NULL) : query;
+    return needs_line ? evd_ctl_import_line_add(ctl, call) : EVD_CTL_DONE;
 }
 
 static void print(struct evd_text line) {
@@ -292,9 +309,9 @@ static enum evd_ctl_exit preview_and_import(struct evd_ctl *ctl, struct evd_text
 }
 
 static enum evd_ctl_exit import_project(struct evd_ctl *ctl) {
-    const struct evd_text query = query_of(ctl);
+    struct evd_text query = {0};
     struct evd_ctl_call file = {.content_type = "application/octet-stream"};
-    enum evd_ctl_exit status = evd_ctl_needs_import_line(ctl) ? evd_ctl_import_line_add(ctl, &file) : EVD_CTL_DONE;
+    enum evd_ctl_exit status = place_answers(ctl, &file, &query);
     if (status == EVD_CTL_DONE) status = evd_ctl_file_open(ctl, ctl->operands[0], &file.file, &file.file_bytes);
     if (status != EVD_CTL_DONE) return status;
     status = preview_and_import(ctl, query, &file);

@@ -3,12 +3,12 @@
 #include "body.h"
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/base/limits.h"
 #include "file.h"
 
-enum { RECIPES_FILE_BYTES = 8 << 20 }; /* an indented file is larger than its line */
+enum { ADDRESS_BYTES = 8192, RECIPES_FILE_BYTES = 8 << 20 }; /* an indented file is larger than its line */
 
-/* The --answer options as a new list of {id, value}. NULL if one is not ID=VALUE. */
-static json_t *answers_new(const struct evd_ctl *ctl) {
+json_t *evd_ctl_answers_new(const struct evd_ctl *ctl) {
     json_t *answers = json_array();
     const char *given;
     for (size_t i = 0; (given = evd_ctl_value_at(ctl, EVD_CTL_OPTION_ANSWER, i)) != NULL; i++) {
@@ -23,8 +23,12 @@ static json_t *answers_new(const struct evd_ctl *ctl) {
     return answers;
 }
 
-bool evd_ctl_needs_import_line(const struct evd_ctl *ctl) {
-    return evd_ctl_has(ctl, EVD_CTL_OPTION_RECIPES) || evd_ctl_has(ctl, EVD_CTL_OPTION_ANSWER);
+bool evd_ctl_needs_import_line(const struct evd_ctl *ctl, struct evd_text address) {
+    size_t parameters = 1;
+    for (size_t i = 0; i < address.size_bytes; i++)
+        parameters += address.bytes[i] == '&';
+    const bool is_too_long = address.size_bytes > ADDRESS_BYTES || parameters > EVD_LIMIT_QUERY_PARAMETERS;
+    return evd_ctl_has(ctl, EVD_CTL_OPTION_RECIPES) || (is_too_long && evd_ctl_has(ctl, EVD_CTL_OPTION_ANSWER));
 }
 
 /* A new object. The daemon checks its members. */
@@ -72,7 +76,7 @@ static struct evd_text rendered(struct evd_ctl *ctl, json_t *json, size_t flags)
 }
 
 enum evd_ctl_exit evd_ctl_import_line_add(struct evd_ctl *ctl, struct evd_ctl_call *call) {
-    json_t *line = NULL, *answers = answers_new(ctl);
+    json_t *line = NULL, *answers = evd_ctl_answers_new(ctl);
     if (answers == NULL) return evd_ctl_misuse(ctl, "--answer takes ID=VALUE, as in --answer control=Placebo.");
     const enum evd_ctl_exit status = read_recipes(ctl, &line);
     if (status != EVD_CTL_DONE) {

@@ -4,8 +4,14 @@
 
 #include "ask.h"
 
-/** Are there recipes or answers? They go before the file. */
-bool evd_ctl_needs_import_line(const struct evd_ctl *ctl);
+/** The --answer options as a new list of {id, value}. NULL if one is not ID=VALUE. */
+json_t *evd_ctl_answers_new(const struct evd_ctl *ctl);
+
+/**
+ * Must the answers go before the file, rather than in this address, which has them? Only with --recipes, or if the
+ * address is too long. The address is part of a receipt's digest, so a repeated --key must keep sending them there.
+ */
+bool evd_ctl_needs_import_line(const struct evd_ctl *ctl, struct evd_text address);
 
 /** Puts --recipes and --answer before the call's file. An option replaces the file's answer. DONE; or not, said. */
 enum evd_ctl_exit evd_ctl_import_line_add(struct evd_ctl *ctl, struct evd_ctl_call *call);
