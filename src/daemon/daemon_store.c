@@ -31,7 +31,8 @@ static void log_checkpoint(void *log, enum evd_checkpoint_event event, const cha
         const char *event, *message;
     } lines[] = {
         [EVD_CHECKPOINT_KEPT] = {EVD_LOG_INFO, "checkpoint-kept",
-                                 "To go back, restore this backup with the old release. A purge deletes it earlier."},
+                                 "To go back, restore this backup with the old release, and then delete it. A purge "
+                                 "deletes it earlier."},
         [EVD_CHECKPOINT_DELETED] = {EVD_LOG_INFO, "checkpoint-deleted", "The backup from before the upgrade is gone."},
         [EVD_CHECKPOINT_NOT_DELETED] = {EVD_LOG_WARN, "checkpoint-not-deleted",
                                         "Delete this directory, and any with the suffix .tmp."},

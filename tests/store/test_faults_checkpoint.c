@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { OLD_FORMAT = EVD_EMBEDDED_FLOOR_FORMAT - 1, WEEK_SECONDS = 7 * 24 * 60 * 60 };
+enum { OLD_FORMAT = EVD_EMBEDDED_FLOOR_FORMAT - 1, WEEK_SECONDS = 7 * 24 * 60 * 60, PATIENCE_MS = 20000 };
 
 static char checkpoint[FAULTFS_TEXT_BYTES], refusal[EVD_EMBEDDED_ERROR_BYTES];
 static _Atomic int64_t announced_ms;
@@ -22,9 +22,17 @@ static void note(void *self, enum evd_checkpoint_event event, const char *path, 
         (void)sem_post(&attempts);
 }
 
+static bool erases(const struct evd_write *write, evd_uuid *ret_project) {
+    *ret_project = evd_uuid_nil();
+    return write->key.in == NOTES && write->kind == EVD_DELETE;
+}
+
 static bool opens(void) {
+    static struct evd_catalogue purging;
+    purging = catalogue;
+    purging.erases = erases;
     const struct evd_embedded_options options = {.directory = directory,
-                                                 .catalogue = &catalogue,
+                                                 .catalogue = &purging,
                                                  .clock = store_clock,
                                                  .free_bytes_floor = 64 * EVD_MIB,
                                                  .checkpoint = checkpoint,
@@ -123,6 +131,23 @@ START_TEST(one_that_is_dated_in_the_future_is_kept_no_longer) {
 }
 END_TEST
 
+START_TEST(a_rename_leaves_it_and_an_erasure_deletes_it) {
+    const struct evd_key former = {.in = NOTES, .id = {{1}}}, present = {.in = NOTES, .id = {{2}}};
+    make_old_store();
+    ck_assert(opens());
+    ck_assert_int_eq(WRITE(inserting(former, IMAGE(.version = 1))), EVD_STORE_OK);
+    ck_assert_int_eq(WRITE(deleting(former, IMAGE(.version = 1)), inserting(present, IMAGE(.version = 1))),
+                     EVD_STORE_OK);
+    evd_store_purge(store, PATIENCE_MS);
+    ck_assert_int_eq(evd_store_purge_state(store).status, EVD_PURGE_DONE);
+    ck_assert(exists(""));
+    ck_assert_int_eq(WRITE(deleting(present, IMAGE(.version = 1))), EVD_STORE_OK);
+    ck_assert_int_eq(sem_wait(&attempts), 0);
+    ck_assert(!exists(""));
+    suite_close();
+}
+END_TEST
+
 START_TEST(a_purge_fails_while_the_checkpoint_cannot_be_deleted) {
     make_old_store();
     ck_assert(opens());
@@ -146,5 +171,5 @@ END_TEST
 
 EVD_TEST_MAIN("store: checkpoint", the_format_rises_only_once_the_checkpoint_is_whole,
               a_running_store_deletes_it_after_seven_days, one_that_is_dated_in_the_future_is_kept_no_longer,
-              a_purge_fails_while_the_checkpoint_cannot_be_deleted,
+              a_rename_leaves_it_and_an_erasure_deletes_it, a_purge_fails_while_the_checkpoint_cannot_be_deleted,
               a_checkpoint_that_serves_as_the_store_is_not_replaced)

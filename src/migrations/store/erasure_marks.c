@@ -19,7 +19,7 @@ static bool mark_earlier_erasures(struct evd_embedded *store, const rocksdb_read
         if (!evd_record_key_decode((const uint8_t *)key, key_bytes, &write.key)) continue;
         if (!evd_uuid_is_nil(write.key.project)) break;
         if (evd_document_image((const uint8_t *)value, value_bytes, &write.after))
-            (void)evd_garbage_stage_erasure(store, &write, EVD_GARBAGE_UNDATED, batch);
+            (void)evd_garbage_stage_erasure(store, &write, EVD_GARBAGE_MINOR, batch);
     }
     rocksdb_writebatch_put(batch, backfilled_key, sizeof backfilled_key - 1, "1", 1);
     if (evd_garbage_end_scan(at)) return evd_garbage_write(store, batch);

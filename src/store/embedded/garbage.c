@@ -59,6 +59,13 @@ bool evd_garbage_stage_erasure(const struct evd_embedded *store, const struct ev
     return true;
 }
 
+/* A record whose key is a name is renamed by deleting it and inserting another. */
+static bool is_renamed(const struct evd_write *write, const struct evd_write *writes, size_t count) {
+    for (size_t i = 0; i < count && write->kind == EVD_DELETE && evd_uuid_is_nil(write->key.project); i++)
+        if (writes[i].kind == EVD_INSERT && writes[i].key.in == write->key.in) return true;
+    return false;
+}
+
 unsigned evd_garbage_stage(const struct evd_embedded *store, const struct evd_write *writes, size_t count,
                            rocksdb_writebatch_t *batch) {
     const struct evd_catalogue *catalogue = store->base.catalogue;
@@ -66,7 +73,8 @@ unsigned evd_garbage_stage(const struct evd_embedded *store, const struct evd_wr
     unsigned kinds = 0;
     for (size_t i = 0; i < count; i++) {
         const struct evd_key *key = &writes[i].key;
-        if (evd_garbage_stage_erasure(store, &writes[i], bulky.sequence, batch)) kinds |= EVD_GARBAGE_ERASED;
+        const uint64_t sequence = is_renamed(&writes[i], writes, count) ? EVD_GARBAGE_MINOR : bulky.sequence;
+        if (evd_garbage_stage_erasure(store, &writes[i], sequence, batch)) kinds |= EVD_GARBAGE_ERASED;
         if (!is_bulky(catalogue, &writes[i])) continue;
         if (bulky.value > 0 && !(bulky.key.in == key->in && evd_uuid_equal(bulky.key.project, key->project))) {
             put(batch, EVD_GARBAGE_BULKY, &bulky);

@@ -148,21 +148,22 @@ static bool retire_files(struct evd_embedded *store, const struct evd_garbage *m
 
 static bool spare_checkpoint(const struct evd_garbage *markers, size_t count) {
     for (size_t i = 0; i < count; i++)
-        if (markers[i].sequence != EVD_GARBAGE_UNDATED) return false;
+        if (markers[i].sequence != EVD_GARBAGE_MINOR) return false;
     return true;
 }
 
 static enum evd_purge_status purge(struct evd_embedded *store, const struct evd_garbage *markers, size_t count) {
     assert(count > 0);
     /* First, because that may free the space for the rest. */
-    if (!spare_checkpoint(markers, count) && !evd_checkpoint_delete(store)) return EVD_PURGE_FAILED;
+    const bool has_no_copy = spare_checkpoint(markers, count) || evd_checkpoint_delete(store);
     if (!await_open_snapshots(store)) return EVD_PURGE_FAILED; /* a compaction keeps what a snapshot can see */
     while (store->base.catalogue->files != NULL && !evd_files_collect(store))
         if (!evd_reclaim_await_readers(store)) return EVD_PURGE_FAILED;
     store->reclaim.purge_status = EVD_PURGE_RUNNING;
     enum evd_purge_status status = rewrite_tables(store, markers, count);
     if (status != EVD_PURGE_DONE) return status;
-    bool is_done = retire_files(store, markers) && evd_garbage_forget(store, EVD_GARBAGE_ERASED, markers, count);
+    bool is_done =
+        retire_files(store, markers) && has_no_copy && evd_garbage_forget(store, EVD_GARBAGE_ERASED, markers, count);
     return is_done ? EVD_PURGE_DONE : EVD_PURGE_FAILED;
 }
 

@@ -23,8 +23,11 @@ struct evd_garbage {
     uint64_t sequence;  /* distinguishes several markers of one record */
 };
 
-/* The `sequence` of an erasure that was made before the store had markers. No commit has it. */
-enum { EVD_GARBAGE_UNDATED = 0 };
+/*
+ * The `sequence` of an erasure that is purged, but leaves the checkpoint: a former name, or one that was made before
+ * the store had markers. No commit has it.
+ */
+enum { EVD_GARBAGE_MINOR = 0 };
 
 /** Adds the marker for this write to the batch, if it is an erasure. Returns whether it is. */
 bool evd_garbage_stage_erasure(const struct evd_embedded *store, const struct evd_write *write, uint64_t sequence,
