@@ -1019,9 +1019,8 @@ paths:
         | `StageCompleted` | the stage is closed | keep the draft; it needs a change request |
         | `ValidationFailed` | see `errors` | mark the fields |
 
-        The console writes these lines in an answer's `notes`: `To check: …` for a doubt about a number, `Printed as 5 (20%)` for a
-        count's percentage, `n = 40` on an arm, and `The arm’s n` on each `participants` that copies it. Analyses read only
-        `participants`.
+        A session from before its form asked for an arm's n shows that n under the published version. The next Save on that version
+        stores it, and lists it in the receipt.
 
         Needs the role `reviewer`. The body has at most 1 MiB.
       parameters:
@@ -21768,6 +21767,10 @@ paths:
         outcomes by their option. Several of one name are matched by their time, by what they refer to, and then by their common
         answers.
 
+        Arms also line up if each is its reviewer's only marked control, unless another arm has one of their names or the task's
+        gold was made without this rule. A renamed arm stays with those that it was finalised with, unless its control mark
+        changed too or it took another arm's name.
+
         Needs the role `admin` or `reconciler`.
       parameters:
         - $ref: "#/components/parameters/Project"
@@ -22043,8 +22046,8 @@ paths:
       description: |-
         Saves the resolution, validates the whole result, publishes it and ends the claim.
 
-        It refuses an unconfirmed choice in a changed row (`choiceOutdated`) and an option that the published form has removed
-        (`optionRemoved`). A completed stage must be reopened first.
+        It refuses an unconfirmed choice in a changed row (`choiceOutdated`), an option that the published form has removed
+        (`optionRemoved`), and more events or cases than participants (`tooManyEvents`). A completed stage must be reopened first.
 
         Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
@@ -22149,7 +22152,7 @@ paths:
       summary: Approve studies without differences
       description: |-
         Publishes gold for open tasks that nobody works on and whose candidates all agree. A study that was
-        reconciled before is published only if it has additions, with the earlier choices and under their reconciler's name. Counts are in the operation's `result.approval`.
+        reconciled before is published only if it has additions, with the earlier choices and under their reconciler's name. A study with more events than participants is skipped. Counts are in the operation's `result.approval`.
 
         A reconciler needs a form with `consensus`. Their approval skips a study that they may not reconcile yet, and does not count
         one whose votes are hidden from them.
@@ -40571,6 +40574,9 @@ components:
           items:
             $ref: "#/components/schemas/Quote"
           description: Passages of the full text that support the answer or exclusion.
+        marks:
+          $ref: "#/components/schemas/AnswerMarks"
+          description: What programs need to know about the answer. Its note is only for people.
         baseRevision:
           type:
             - string
@@ -40617,6 +40623,9 @@ components:
           items:
             $ref: "#/components/schemas/QuoteInput"
           description: Passages of the full text that support the answer or exclusion.
+        marks:
+          $ref: "#/components/schemas/AnswerMarksInputOrNull"
+          description: What programs need to know about the answer. Its note is only for people.
         baseRevision:
           type:
             - string
@@ -40650,6 +40659,55 @@ components:
         after:
           $ref: "#/components/schemas/AnswerRevisionViewOrNull"
           description: The new answer; null if it was withdrawn.
+    AnswerMarks:
+      type: object
+      description: Facts about an answer's value. Leave them out when you change the value.
+      properties:
+        fromArm:
+          type: boolean
+          description: This n of a result is a copy of its arm's. In final answers, it gets the arm's final n.
+        doubts:
+          type: array
+          maxItems: 50
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: What somebody should still check against the paper.
+        percent:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The percentage that is printed beside this count, as a decimal. It is checked against n.
+    AnswerMarksInputOrNull:
+      type:
+        - object
+        - "null"
+      description: Facts about an answer's value. Leave them out when you change the value.
+      properties:
+        fromArm:
+          type:
+            - boolean
+            - "null"
+          description: This n of a result is a copy of its arm's. In final answers, it gets the arm's final n.
+        doubts:
+          type:
+            - array
+            - "null"
+          maxItems: 50
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: What somebody should still check against the paper.
+        percent:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The percentage that is printed beside this count, as a decimal. It is checked against n.
+      additionalProperties: false
     AnswerPlace:
       type: object
       description: An answer's question and path.
@@ -40759,6 +40817,9 @@ components:
           items:
             $ref: "#/components/schemas/Quote"
           description: Passages of the full text that support the answer or exclusion.
+        marks:
+          $ref: "#/components/schemas/AnswerMarks"
+          description: What programs need to know about the answer. Its note is only for people.
     AnswerRevisionViewOrNull:
       type:
         - object
@@ -40786,6 +40847,9 @@ components:
           items:
             $ref: "#/components/schemas/Quote"
           description: Passages of the full text that support the answer or exclusion.
+        marks:
+          $ref: "#/components/schemas/AnswerMarks"
+          description: What programs need to know about the answer. Its note is only for people.
     AnswerValue:
       description: "An answer: a string (text, decimal, date, an option, an instance's name), a whole number, true or false, a
         list of options or of unit instances, or a series."
@@ -40843,6 +40907,9 @@ components:
           items:
             $ref: "#/components/schemas/Quote"
           description: Passages of the full text that support the answer or exclusion.
+        marks:
+          $ref: "#/components/schemas/AnswerMarks"
+          description: What programs need to know about the answer. Its note is only for people.
         revision:
           type: string
           format: uuid
@@ -42256,6 +42323,9 @@ components:
           items:
             $ref: "#/components/schemas/Quote"
           description: Passages of the full text that support the answer or exclusion.
+        marks:
+          $ref: "#/components/schemas/AnswerMarks"
+          description: What programs need to know about the answer. Its note is only for people.
         correctedTo:
           $ref: "#/components/schemas/AnswerValue"
           description: The reviewer's later answer to this shared question, given in another form. Left out for a reference.
@@ -43556,6 +43626,10 @@ components:
             x-max-bytes: 2
           description: The candidates who were never asked for it, such as a leaver for a later outcome. Their blank is not
             compared.
+        followsArm:
+          type: boolean
+          description: A result's n that the candidates copied from their arm, or left to it. It needs no choice if the final arm
+            has an n.
     ComparisonView:
       type: object
       description: A task's candidates. Only a caller who wrote one of them is told the authors.
@@ -46942,6 +47016,9 @@ components:
           items:
             $ref: "#/components/schemas/Quote"
           description: Passages of the full text that support the answer or exclusion.
+        marks:
+          $ref: "#/components/schemas/AnswerMarks"
+          description: What programs need to know about the answer. Its note is only for people.
         revision:
           type: string
           format: uuid
@@ -49623,6 +49700,9 @@ components:
           items:
             $ref: "#/components/schemas/Quote"
           description: Passages of the full text that support the answer or exclusion.
+        marks:
+          $ref: "#/components/schemas/AnswerMarks"
+          description: What programs need to know about the answer. Its note is only for people.
         revision:
           type: string
           format: uuid
@@ -53604,6 +53684,7 @@ components:
         - tValue
         - effect
         - experiment
+        - armSize
     MeasureOrNull:
       type:
         - string
@@ -53656,6 +53737,7 @@ components:
         - tValue
         - effect
         - experiment
+        - armSize
         - null
     MemberBaseOrNull:
       type:
@@ -64365,6 +64447,8 @@ components:
               description: The answer's quotes.
               items:
                 $ref: "#/components/schemas/Quote"
+            marks:
+              $ref: "#/components/schemas/AnswerMarks"
         current:
           type:
             - object
@@ -64388,6 +64472,8 @@ components:
               description: The answer's quotes.
               items:
                 $ref: "#/components/schemas/Quote"
+            marks:
+              $ref: "#/components/schemas/AnswerMarks"
     StaleAutosave:
       type: object
       description: The session has a newer version. Another tab saved the session. The changes are stored as a conflict copy.
