@@ -649,6 +649,11 @@ static void pin_protocol(void) {
         pin(&evd_command_confirm_amendments, ids, house.admin, "{\"baseVersion\":1,\"historyStamp\":\"1\"}", of_mark),
         "id");
     (void)id_in(pin(&evd_command_withdraw_protocol_mark, ids, house.admin, "{\"baseVersion\":2}", of_mark), "id");
+    pin_view(&evd_command_get_protocol_history, ids, house.admin,
+             "get membership 1\nget protocolHead 1\nget protocolEntry 4\nget project 1\n"
+             "get analysisHead 1\nget updateHistory 1\nscan flowReport 0\nscan profile 0\n"
+             "scan form 2\nget protocolEntry 1\nget formVersion 1\nget formVersion 2\n"
+             "get protocolEntry 2\n");
     pin_view(&evd_command_get_protocol, ids, person(1), "get membership 1\nget protocolHead 1\nget protocolEntry 1\n");
 }
 
