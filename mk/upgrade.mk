@@ -95,10 +95,10 @@ check-recordings-mongodb: mongodb-tool
 # A backfill's test fails by waiting in vain. The mutant's definitions replace those in a unit of several sources.
 check-mutations: mutate-migrations
 mutate-migrations: $(ALL_RECORDINGS) $(RELEASES_DIR)/$(NEWEST)/evidenced $(CLIENT)/compiled $(PROGRAMS)
-	@COMPILE='$(COMPILE_MUTANT)' LINK='$(CC) $(ALL_LDFLAGS) -Wl,-z,muldefs' LIBS='$(LIB) $(ALL_LIBS)' \
-	    RUNNER=tests/support/replay-mutant CAUGHT='AssertionError|did not end within' EVIDENCED_FILE_TIMEOUT=30 \
+	@COMPILE='$(COMPILE_MUTANT)' LINK='$(CC) $(ALL_LDFLAGS) -Wl,-z,muldefs' LIBS='$(CTL) $(LIB) $(ALL_LIBS)' \
+	    RUNNER=tests/support/replay-mutant CAUGHT='AssertionError|Cannot read properties|did not end within' EVIDENCED_FILE_TIMEOUT=60 \
 	    NODE=$(NODE) PROGRAMS=$(O) TESTS=$(CLIENT)/upgrade UPGRADE_REPLAY=$(abspath $(RECORDINGS)) \
-	    NEWEST=$(NEWEST) RELEASES_DIR=$(abspath $(RELEASES_DIR)) tests/support/mutate tests/sim/mutations/migrations $(O)/$@ $(O)/src/main
+	    NEWEST=$(NEWEST) RELEASES_DIR=$(abspath $(RELEASES_DIR)) tests/support/mutate tests/sim/mutations/migrations $(O)/$@ $(O)/src/main $(O)/src/ctl
 
 # record-releases: record the releases in UPGRADE_FROM; with ONLY_TEST, only those tests (PROFILE=test)
 record-releases: $(UPGRADE_FROM:%=$(RELEASES_DIR)/%/evidenced) $(CLIENT)/compiled $(PROGRAMS) mongodb-tool

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { until } from '../locks/cluster.js';
 import { Daemon } from './daemon.js';
 import { confirmAccess } from './integrity.js';
 import { dumpDatabase, loadDatabase } from './mongodb.js';
@@ -121,8 +122,7 @@ export class ReplayingDaemon extends Daemon {
       this.#hasUpgraded = true;
       this.#recording.end();
       await super.restart({ ...recordedClock, ...environment }, overrides);
-      // The daemon takes collections that were loaded for a restored backup.
-      if (isFirstStart && this.store !== 'embedded') confirmAccess(this);
+      if (isFirstStart && this.store !== 'embedded') await this.#awaitChecks();
       return;
     }
     assert.ok(!this.#hasUpgraded, 'a recorded release cannot run after this build');
@@ -151,6 +151,15 @@ export class ReplayingDaemon extends Daemon {
 
   override now(): number {
     return Date.now() + this.#offsetMs;
+  }
+
+  /** The daemon takes collections that were loaded for a restored backup. */
+  async #awaitChecks(): Promise<void> {
+    confirmAccess(this);
+    await until('the integrity checks', async () => {
+      const metrics = await (await fetch(`${this.admin}/metrics`)).text();
+      return /projects\{state="passed"\} [1-9]/.test(metrics) && metrics.includes('projects{state="read_only"} 0\n');
+    });
   }
 
   #restore(): void {

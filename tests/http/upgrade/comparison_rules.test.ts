@@ -34,8 +34,8 @@ const namesakes = (...means: string[]) =>
 /** Rows of one name for the arms, with these means. */
 function rowsOfArms(means: Record<string, string>): Tree {
   const arms = Object.keys(means).map((arm) => ({ $id: randomUUID(), arm }));
-  const rows = arms.map(({ $id, arm }) => ({ outcome: 'Pain', ofArm: [$id], mean: means[arm]! }));
-  return { arm: { instances: arms }, ...outcomes(...rows) };
+  const rows = arms.map(({ $id, arm }) => ({ row: 'Result', ofArm: [$id], mean: means[arm]! }));
+  return { arm: { instances: arms }, ...outcomes({ outcome: 'Pain', row: { instances: rows } }) };
 }
 
 const CASES: Case[] = [
@@ -67,8 +67,9 @@ const CASES: Case[] = [
     questions: [
       { id: 'arm', label: 'Arm', kind: 'unit', measures: 'arm' },
       outcome,
-      { id: 'ofArm', label: 'Of which arm?', kind: 'reference', unit: 'outcome', target: 'arm', measures: 'arm' },
-      mean,
+      { id: 'row', label: 'Result', kind: 'unit', unit: 'outcome' },
+      { id: 'ofArm', label: 'Of which arm?', kind: 'reference', unit: 'row', target: 'arm', measures: 'arm' },
+      { ...mean, unit: 'row' },
     ],
     answers: () => [rowsOfArms({ Drug: '3', Placebo: '7' }), rowsOfArms({ Placebo: '7.0', Drug: '3.0' })],
   },
