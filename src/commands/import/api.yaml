@@ -70,7 +70,7 @@ queries:
   findDuplicates: True unless given. The import waits for a running duplicate search, and starts one with its last batch, which `duplicateSearchId` names. That merges only this import's records, and queues pairs of older ones. A dry run starts none. With false, its studies are a finding until a search covers them.
   fileName: The file's name, which the operation's report keeps.
   map: "`COLUMN=FIELD`: read this column or tag as that study field, such as `KW=headings`, or skip it with the field `ignore`. May be repeated."
-  encoding: The file's character encoding, such as `Windows-1252`, or any name that `iconv -l` lists. A file needs it unless it is UTF-8, has a byte order mark or declares its own. Otherwise it is refused as `invalidUtf8`.
+  encoding: The file's character encoding, such as `Windows-1252`, or any name that `iconv -l` lists. A file needs it unless it is UTF-8, has a byte order mark or declares its own. Otherwise it is refused as `invalidUtf8`. Text that is UTF-8 is read so whatever is given, and refused if a few of its bytes are not.
   headerRow: The row of a table that has the headings, as a spreadsheet numbers it. Detected unless given.
   sheet: The name of the workbook's sheet to read. Detected unless given.
   warned: Only rows with warnings.

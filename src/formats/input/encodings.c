@@ -48,7 +48,6 @@ struct sampling {
     struct evd_text content;
     struct excerpt items[1 + HIGH_BYTES]; /* the first holds the bad byte */
     size_t count;
-    int64_t bad_line;
     bool can_read[ENCODINGS];
 };
 
@@ -100,11 +99,9 @@ static void find_excerpts(struct sampling *sampling, size_t bad_at, struct evd_p
     size_t start = bad_at;
     (void)find_start(content, bad_at, &start);
     add_excerpt(sampling, start, bad_at);
-    sampling->bad_line = 1;
     for (size_t at = 0; at < content.size_bytes; at++) {
         const uint8_t byte = (uint8_t)content.bytes[at];
         if (at % EVD_TABLE_RECORD_BYTES == 0 && eviction.evict != NULL) eviction.evict(eviction.context);
-        if (at < bad_at) sampling->bad_line += byte == '\n' || (byte == '\r' && char_at(content, at + 1) != '\n');
         if (byte < HIGH_BYTES || is_seen[byte - HIGH_BYTES]) continue;
         is_seen[byte - HIGH_BYTES] = true;
         if (!is_in_excerpt(sampling, content.bytes + at) && find_start(content, at, &start))
@@ -178,6 +175,26 @@ static struct evd_encoding_sample sample_of(const struct sampling *sampling, siz
         .name = usual[encoding].name, .label = usual[encoding].label, .lines = lines, .line_count = sampling->count};
 }
 
+static long long line_of(struct evd_text content, size_t offset, struct evd_page_eviction eviction) {
+    long long line = 1;
+    for (size_t at = 0; at < offset; at++) {
+        if (at % EVD_TABLE_RECORD_BYTES == 0 && eviction.evict != NULL) eviction.evict(eviction.context);
+        line += content.bytes[at] == '\n' || (content.bytes[at] == '\r' && char_at(content, at + 1) != '\n');
+    }
+    return line;
+}
+
+struct evd_table_refusal evd_damaged_utf8_refusal(struct evd_text content, size_t bad_at,
+                                                  struct evd_page_eviction eviction, struct evd_arena *arena) {
+    return (struct evd_table_refusal){
+        .code = EVD_ERROR_INVALID_UTF8,
+        .message =
+            evd_text_print(arena,
+                           "Line %lld is not in UTF-8, although most of the file is. It is damaged or mixes encodings. "
+                           "Correct that line, or export the file again.",
+                           line_of(content, bad_at, eviction))};
+}
+
 struct evd_table_refusal evd_encoding_refusal(struct evd_text content, const char *encoding, size_t bad_at,
                                               struct evd_page_eviction eviction, struct evd_arena *arena) {
     assert(bad_at <= content.size_bytes);
@@ -195,9 +212,9 @@ struct evd_table_refusal evd_encoding_refusal(struct evd_text content, const cha
     const char *advice = has_utf8 ? "Other text in the file looks like UTF-8, so it may be damaged or mix encodings. "
                                     "Correct that line, or give the file's encoding."
                                   : "Give the file's encoding, or save it as UTF-8.";
-    return (struct evd_table_refusal){
-        .code = EVD_ERROR_INVALID_UTF8,
-        .message = evd_text_print(arena, "Line %lld is not in %s. %s", (long long)sampling->bad_line, encoding, advice),
-        .encodings = samples,
-        .encoding_count = sample_count};
+    return (struct evd_table_refusal){.code = EVD_ERROR_INVALID_UTF8,
+                                      .message = evd_text_print(arena, "Line %lld is not in %s. %s",
+                                                                line_of(content, bad_at, eviction), encoding, advice),
+                                      .encodings = samples,
+                                      .encoding_count = sample_count};
 }

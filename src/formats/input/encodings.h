@@ -9,4 +9,8 @@
 struct evd_table_refusal evd_encoding_refusal(struct evd_text content, const char *encoding, size_t bad_at,
                                               struct evd_page_eviction eviction, struct evd_arena *arena);
 
+/** The same for UTF-8 with a few bad bytes. It offers no encoding, because each would spoil the other characters. */
+struct evd_table_refusal evd_damaged_utf8_refusal(struct evd_text content, size_t bad_at,
+                                                  struct evd_page_eviction eviction, struct evd_arena *arena);
+
 #endif

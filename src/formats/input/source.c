@@ -57,17 +57,32 @@ static void evict(const struct evd_source *source) {
     if (source->eviction.evict != NULL) source->eviction.evict(source->eviction.context);
 }
 
-/* How much of the content's start is valid UTF-8. */
-static size_t span_utf8(const struct evd_source *source) {
-    struct evd_text rest = source->content;
-    for (;; evict(source)) {
-        const struct evd_text piece = evd_text_cut(rest, EVD_TABLE_RECORD_BYTES);
-        if (piece.size_bytes == 0 || !evd_text_is_utf8(piece)) break;
-        rest = tail(rest, piece.size_bytes);
+struct utf8_counts {
+    size_t characters; /* valid ones beyond ASCII */
+    size_t bad_bytes, first_bad;
+};
+
+static struct utf8_counts count_utf8(const struct evd_source *source) {
+    const struct evd_text content = source->content;
+    struct utf8_counts counts = {0};
+    for (size_t at = 0; at < content.size_bytes; evict(source)) {
+        const size_t end = at + head(tail(content, at), EVD_TABLE_RECORD_BYTES).size_bytes;
+        while (at < end) {
+            const size_t size = (uint8_t)content.bytes[at] < 0x80 ? 1 : character_bytes(tail(content, at));
+            if (size == 0 && counts.bad_bytes++ == 0) counts.first_bad = at;
+            counts.characters += size > 1;
+            at += size == 0 ? 1 : size;
+        }
     }
-    for (size_t size; rest.size_bytes > 0 && (size = character_bytes(rest)) > 0;)
-        rest = tail(rest, size);
-    return source->content.size_bytes - rest.size_bytes;
+    return counts;
+}
+
+static bool is_latin_1(struct evd_text name) {
+    static const char *const spellings[] = {"ISO-8859-1", "ISO8859-1", "ISO8859_1", "ISO_8859-1",
+                                            "ISO88591",   "latin1",    "latin-1",   "L1"};
+    for (size_t i = 0; i < EVD_COUNT_OF(spellings); i++)
+        if (evd_text_equal_ignoring_case(name, evd_text_from(spellings[i]))) return true;
+    return false;
 }
 
 /* As in a browser, a declared Latin-1 means Windows-1252, which only adds characters. It lacks five control codes. */
@@ -101,7 +116,7 @@ static const char *declared_encoding(const struct evd_source *source) {
     const struct evd_text name = declared_name(source->content);
     if (name.size_bytes == 0 || has_nul(name) || evd_text_equal_ignoring_case(head(name, 3), EVD_TEXT("UTF")))
         return NULL;
-    if (evd_text_equal_ignoring_case(name, EVD_TEXT("ISO-8859-1"))) return latin_1_of(source);
+    if (is_latin_1(name)) return latin_1_of(source);
     const char *encoding = evd_text_copy(source->arena, name).bytes;
     return is_known(encoding) ? encoding : NULL;
 }
@@ -170,26 +185,23 @@ static void open_converter(struct evd_source *source) {
 }
 
 /*
- * Opens a converter unless the content is UTF-8. Editors save a file as UTF-8 and leave its declaration, so that counts
- * only for other content.
+ * NULL for UTF-8, and after a failure. A script gives one encoding for all its files, and an editor saves as UTF-8 and
+ * leaves the declaration. So neither counts for text that is UTF-8, or that is but for a few bytes.
  */
-static void choose_encoding(struct evd_source *source, struct evd_text given) {
-    const char *encoding = wide_encoding(source->content);
-    if (encoding == NULL) {
-        if (ends(source->content, "\x1A")) source->content.size_bytes--; /* DOS end of file */
-        const bool has_mark = consume(&source->content, UTF8_BOM);
-        const size_t valid_bytes = has_mark || given.size_bytes == 0 ? span_utf8(source) : SIZE_MAX;
-        if (valid_bytes == source->content.size_bytes) return;
-        encoding = given.size_bytes > 0 ? evd_text_copy(source->arena, given).bytes
-                   : has_mark           ? NULL
-                                        : declared_encoding(source);
-        if (encoding == NULL) {
-            fail_at_byte(source, valid_bytes);
-            return;
-        }
+static const char *narrow_encoding(struct evd_source *source, struct evd_text given) {
+    if (ends(source->content, "\x1A")) source->content.size_bytes--; /* DOS end of file */
+    const bool has_mark = consume(&source->content, UTF8_BOM);
+    const struct utf8_counts counts = count_utf8(source);
+    if (counts.bad_bytes == 0 && (has_mark || counts.characters > 0 || given.size_bytes == 0)) return NULL;
+    if (counts.characters > counts.bad_bytes) {
+        source->error = evd_damaged_utf8_refusal(source->content, counts.first_bad, source->eviction, source->arena);
+        source->failed = true;
+        return NULL;
     }
-    source->encoding = encoding;
-    open_converter(source);
+    if (given.size_bytes > 0) return evd_text_copy(source->arena, given).bytes;
+    const char *declared = has_mark ? NULL : declared_encoding(source);
+    if (declared == NULL) fail_at_byte(source, counts.first_bad);
+    return declared;
 }
 
 struct evd_source *evd_source_open(struct evd_text content, struct evd_text encoding, struct evd_page_eviction eviction,
@@ -201,7 +213,11 @@ struct evd_source *evd_source_open(struct evd_text content, struct evd_text enco
                                   .encoding = "UTF-8",
                                   .is_zip = begins(content, "PK\x03\x04")};
     if (source->is_zip || !check_signature(source)) return source;
-    choose_encoding(source, encoding);
+    const char *wide = wide_encoding(content), *other = wide != NULL ? wide : narrow_encoding(source, encoding);
+    if (other != NULL) {
+        source->encoding = other;
+        open_converter(source);
+    }
     evd_source_rewind(source);
     return source;
 }

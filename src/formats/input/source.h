@@ -27,7 +27,7 @@ struct evd_source {
 };
 
 /**
- * The encoding is that of a byte order mark, or else the given one, the file's own declaration or UTF-8. Nothing is
+ * The encoding is that of a byte order mark, or UTF-8 for text that is, or else the given or declared one. Nothing is
  * guessed: other content fails with INVALID_UTF8, here or when its bad byte is read. Check `failed` afterwards.
  */
 struct evd_source *evd_source_open(struct evd_text content, struct evd_text encoding, struct evd_page_eviction eviction,

@@ -156,7 +156,7 @@ START_TEST(a_problem_names_the_first_line_and_the_tag) {
     expect_reading(EVD_TEXT("TY  - JOUR\nTI  - \0\n"), &ris, "refused nulByte 2 0 \n");
     struct reading reading;
     (void)reading_tell(&reading, evd_text_from(examples[3].content), &ris);
-    ck_assert(evd_text_starts_with(reading.refusal.message, EVD_TEXT("Line 5: The file is not in UTF-8,")));
+    ck_assert(evd_text_starts_with(reading.refusal.message, EVD_TEXT("Line 5 is not in UTF-8.")));
     reading_done(&reading);
 }
 END_TEST

@@ -219,8 +219,7 @@ static void normalise_row(struct package *package) {
 static void read_table(struct package *package, const char *end, void (*read_row)(struct package *package)) {
     struct evd_revman_builder *builder = package->builder;
     const struct evd_text content = take_entry(package, end);
-    const struct evd_table_options options = {.is_known = is_key_column,
-                                              .encoding = evd_revman_encoding_of(builder, content)};
+    const struct evd_table_options options = {.is_known = is_key_column, .encoding = builder->encoding};
     struct evd_table *table;
     struct evd_table_refusal refusal;
     enum evd_table_next next = EVD_TABLE_REFUSED;

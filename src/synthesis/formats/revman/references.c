@@ -46,7 +46,7 @@ void evd_revman_add_references(struct evd_revman_builder *builder, struct evd_te
     if (contains(ris, "\nET  - ") || contains(ris, "\nCY  - ") || contains(ris, "\nC3  - CRS"))
         evd_revman_omit_reference_details(builder);
     const struct evd_reference_options options = {.format = EVD_REFERENCE_RIS,
-                                                  .encoding = evd_revman_encoding_of(builder, ris),
+                                                  .encoding = builder->encoding,
                                                   .labels = &study_tag,
                                                   .label_count = 1,
                                                   .limits.rows = EVD_IMPORTED_REFERENCES + EVD_IMPORTED_STUDIES};

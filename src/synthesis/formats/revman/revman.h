@@ -51,11 +51,6 @@ struct evd_revman_builder {
     size_t reference_count, row_count, answer_count, analysis_count;
 };
 
-/** The encoding of a part of the file. Somebody may have saved only one entry of a package in the given one. */
-static inline struct evd_text evd_revman_encoding_of(const struct evd_revman_builder *builder, struct evd_text part) {
-    return evd_text_is_utf8(part) ? EVD_TEXT("") : builder->encoding;
-}
-
 /* A number of this size or more is unreadable. */
 #define EVD_REVMAN_LARGEST 1e12
 

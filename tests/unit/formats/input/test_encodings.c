@@ -36,13 +36,23 @@ static struct evd_text after_lines(const char *first, size_t count, const char *
 }
 
 #define ASKS(line) "Line " #line " is not in UTF-8. Give the file's encoding, or save it as UTF-8."
+#define DAMAGED(line)                                                                                                  \
+    "Line " #line " is not in UTF-8, although most of the file is. It is damaged or mixes encodings. Correct that "    \
+    "line, or export the file again."
 
-START_TEST(the_mark_decides_then_the_request_then_the_declaration) {
+START_TEST(a_mark_or_valid_utf_8_decides_then_the_request_then_the_declaration) {
     const struct {
         struct evd_text content;
         const char *given, *expected;
     } cases[] = {
         {EVD_TEXT("Dvořák"), "", "Dvořák"},
+        {EVD_TEXT("Dvořák"), "Windows-1252", "Dvořák"},
+        {EVD_TEXT("\x1B$B2&\x1B(B"), "ISO-2022-JP", "王"},
+        {EVD_TEXT("Dvořák\n\x96"), "", DAMAGED(2)},
+        {EVD_TEXT("Dvořák\n\x96"), "Windows-1252", DAMAGED(2)},
+        {EVD_TEXT("% Encoding: Cp1252\n\x96 Dvořák"), "", DAMAGED(2)},
+        {EVD_TEXT("% Encoding: ISO8859_1\n\x96"), "", "% Encoding: ISO8859_1\n–"},
+        {EVD_TEXT("<?xml encoding='latin1'?>\x96"), "", "<?xml encoding='latin1'?>–"},
         {EVD_TEXT("Dvo\xF8\xE1k"), "", ASKS(1)},
         {EVD_TEXT("a\r\nb\rc\nDvo\xF8\xE1k"), "", ASKS(4)},
         {EVD_TEXT("Dvo\xF8\xE1k\x1A"), "Windows-1250", "Dvořák"},
@@ -123,7 +133,7 @@ START_TEST(a_file_that_mixes_encodings_shows_what_a_choice_would_spoil) {
 }
 END_TEST
 
-EVD_TEST_MAIN("formats: encodings", the_mark_decides_then_the_request_then_the_declaration,
+EVD_TEST_MAIN("formats: encodings", a_mark_or_valid_utf_8_decides_then_the_request_then_the_declaration,
               the_refusal_shows_the_lines_in_each_encoding_that_can_read_them,
               a_late_line_is_shown_if_it_tells_two_encodings_apart, a_bad_byte_after_many_megabytes_refuses_the_file,
               a_file_that_mixes_encodings_shows_what_a_choice_would_spoil)
