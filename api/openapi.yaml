@@ -2626,7 +2626,9 @@ paths:
             maximum: 10
         - name: encoding
           in: query
-          description: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+          description: The file's character encoding, such as `Windows-1252`, or any name that `iconv -l` lists. A file needs it
+            unless it is UTF-8, has a byte order mark or declares its own. Otherwise it is refused as `invalidUtf8`.
+            Text that is UTF-8 is read so whatever is given, and refused if a few of its bytes are not.
           schema:
             type: string
       requestBody:
@@ -2778,7 +2780,9 @@ paths:
             maximum: 10
         - name: encoding
           in: query
-          description: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+          description: The file's character encoding, such as `Windows-1252`, or any name that `iconv -l` lists. A file needs it
+            unless it is UTF-8, has a byte order mark or declares its own. Otherwise it is refused as `invalidUtf8`.
+            Text that is UTF-8 is read so whatever is given, and refused if a few of its bytes are not.
           schema:
             type: string
         - $ref: "#/components/parameters/IdempotencyKey"
@@ -6253,7 +6257,9 @@ paths:
             default: false
         - name: encoding
           in: query
-          description: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+          description: The file's character encoding, such as `Windows-1252`, or any name that `iconv -l` lists. A file needs it
+            unless it is UTF-8, has a byte order mark or declares its own. Otherwise it is refused as `invalidUtf8`.
+            Text that is UTF-8 is read so whatever is given, and refused if a few of its bytes are not.
           schema:
             type: string
       requestBody:
@@ -13402,7 +13408,7 @@ paths:
         - Imports
       summary: Import a file of references
       description: |-
-        The body is the file as it is, at most 250,000 records and 512 MiB; its format and encoding are detected. The whole
+        The body is the file as it is, at most 250,000 records and 512 MiB; its format is detected. The whole
         file is validated first. Each error of a `ValidationFailed` has a `code`, a `row`, a `column` and a message. A valid
         file starts an operation: poll `Location`, or send `Prefer: wait=30`.
 
@@ -13449,7 +13455,9 @@ paths:
               minLength: 1
         - name: encoding
           in: query
-          description: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+          description: The file's character encoding, such as `Windows-1252`, or any name that `iconv -l` lists. A file needs it
+            unless it is UTF-8, has a byte order mark or declares its own. Otherwise it is refused as `invalidUtf8`.
+            Text that is UTF-8 is read so whatever is given, and refused if a few of its bytes are not.
           schema:
             type: string
         - name: sheet
@@ -14044,7 +14052,9 @@ paths:
         - $ref: "#/components/parameters/Delimiter"
         - name: encoding
           in: query
-          description: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+          description: The file's character encoding, such as `Windows-1252`, or any name that `iconv -l` lists. A file needs it
+            unless it is UTF-8, has a byte order mark or declares its own. Otherwise it is refused as `invalidUtf8`.
+            Text that is UTF-8 is read so whatever is given, and refused if a few of its bytes are not.
           schema:
             type: string
         - name: sheet
@@ -14622,7 +14632,9 @@ paths:
         - $ref: "#/components/parameters/Delimiter"
         - name: encoding
           in: query
-          description: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+          description: The file's character encoding, such as `Windows-1252`, or any name that `iconv -l` lists. A file needs it
+            unless it is UTF-8, has a byte order mark or declares its own. Otherwise it is refused as `invalidUtf8`.
+            Text that is UTF-8 is read so whatever is given, and refused if a few of its bytes are not.
           schema:
             type: string
         - name: sheet
@@ -14923,7 +14935,9 @@ paths:
         - $ref: "#/components/parameters/Delimiter"
         - name: encoding
           in: query
-          description: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
+          description: The file's character encoding, such as `Windows-1252`, or any name that `iconv -l` lists. A file needs it
+            unless it is UTF-8, has a byte order mark or declares its own. Otherwise it is refused as `invalidUtf8`.
+            Text that is UTF-8 is read so whatever is given, and refused if a few of its bytes are not.
           schema:
             type: string
         - name: sheet
@@ -51410,7 +51424,7 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: The encoding that was given or assumed.
+          description: The encoding in which it was read.
         columns:
           type: array
           maxItems: 500

@@ -20,7 +20,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct evd_review_file file = {.content = tail(input, line.size_bytes + 1),
                                    .recipes = evd_json_parse(line, &arena, &fault),
                                    .shows_cells = size % 2 == 0,
-                                   .takes_correlated_rows = true,
                                    .takes_fractional_sizes = true,
                                    .takes_ratios_of_means = true,
                                    .takes_covariates = true};

@@ -201,7 +201,6 @@ static struct evd_review_file file_of(const struct evd_load *load, bool keeps_wh
         .choices = (void *)choices.bytes,
         .choice_count = choices.size_bytes / sizeof(struct evd_imported_choice),
         .recipes = given->recipes,
-        .takes_correlated_rows = true,
         .takes_fractional_sizes = load->form != NULL && takes_fractional_sizes(load->form),
         .takes_observational_designs = design != NULL && evd_question_find_option(design, EVD_TEXT("cohort")) != NULL,
         .takes_covariates = load->form != NULL && question_measuring(load->form, EVD_MEASURE_ADJUSTED_FOR) != NULL,

@@ -80,7 +80,6 @@ static struct evd_outcome read_review(struct evd_call *call, const struct evd_re
                                          .recipes = source->recipes,
                                          .shows_cells = call->media == EVD_MEDIA_IMPORT &&
                                                         call->command->commit == EVD_COMMIT_READ,
-                                         .takes_correlated_rows = true,
                                          .takes_fractional_sizes = true,
                                          .takes_effect_numbers = true,
                                          .takes_experiments = true,

@@ -176,7 +176,7 @@ const char *evd_recipe_source_fault(enum evd_column_role role, struct evd_recipe
                                     const struct evd_review_file *file);
 
 /** Why its slots make no result; NULL if they do. *ret_arm is the arm at fault, from 1, or else 0. */
-const char *evd_recipe_fault(const struct evd_recipe *recipe, const struct evd_review_file *file, size_t *ret_arm);
+const char *evd_recipe_fault(const struct evd_recipe *recipe, size_t *ret_arm);
 
 /** Would this answer choose the columns of a result, which only a recipe may do once there are any? */
 bool evd_choice_is_about_columns(const struct evd_imported_choice *choice);

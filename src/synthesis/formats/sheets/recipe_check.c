@@ -120,7 +120,7 @@ static const char *arm_fault(const struct evd_recipe_slots *arm, uint64_t common
     return numbers_fault(filled);
 }
 
-const char *evd_recipe_fault(const struct evd_recipe *recipe, const struct evd_review_file *file, size_t *ret_arm) {
+const char *evd_recipe_fault(const struct evd_recipe *recipe, size_t *ret_arm) {
     const bool has_arm_rows = evd_recipe_has_arm_rows(recipe);
     const struct evd_recipe_source study = recipe->slots.of[EVD_HOLDS_STUDY];
     uint64_t common = filled_in(&recipe->slots), all = common;
@@ -151,8 +151,6 @@ const char *evd_recipe_fault(const struct evd_recipe *recipe, const struct evd_r
          evd_scale_named(measure->text).measure == evd_scale_named(recipe->pool).measure);
     if (recipe->pool.size_bytes > 0 && (all & pooled) == 0 && !may_be_given)
         return "its numbers cannot give the measure that it pools them as";
-    if (equals(recipe->repeats, "effects") && !file->takes_correlated_rows && !file->needs_outcome_names)
-        return "several effects of the same participants need the upgrade to be activated";
     return numbers_fault(common);
 }
 

@@ -278,7 +278,7 @@ static bool read_recipe(struct reading *reading, struct member object, struct ev
                    &recipe->repeats))
         return false;
     size_t arm;
-    const char *fault = evd_recipe_fault(recipe, reading->file, &arm);
+    const char *fault = evd_recipe_fault(recipe, &arm);
     return fault == NULL || fail(reading, arm == 0 ? object : item_of(reading, arms, arm - 1), fault);
 }
 

@@ -21,7 +21,6 @@ struct evd_review_file {
     const struct json_t *recipes; /* as they were sent, unchecked. NULL: the headings propose them */
     /* A person can correct the reading. So the tables have their cells, and what a recipe can mend is no refusal. */
     bool shows_cells;
-    bool takes_correlated_rows;       /* an analysis can pool several results of the same participants */
     bool takes_fractional_sizes;      /* of an arm with a mean, as where a shared control was divided */
     bool states_events;               /* the project can store whether an outcome's event is wanted */
     bool takes_observational_designs; /* otherwise a cohort, case-control or cross-sectional study is `other` */

@@ -135,10 +135,6 @@ struct evd_text evd_sheet_stated_repeats(const struct evd_sheet_reader *reader, 
     return evd_sheet_choice(reader, evd_sheet_question_id(reader, "repeats", sheet->name));
 }
 
-static bool takes_effects(const struct evd_sheet_reader *reader) {
-    return reader->file->takes_correlated_rows || reader->file->needs_outcome_names;
-}
-
 struct evd_text evd_sheet_ask_about_repeats(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                             bool may_be_arms) {
     static const struct evd_imported_option all[] = {
@@ -151,8 +147,7 @@ struct evd_text evd_sheet_ask_about_repeats(struct evd_sheet_reader *reader, con
     const struct evd_text id = evd_sheet_question_id(reader, "repeats", place->sheet->name),
                           *asked = evd_sheet_asked(reader, id);
     if (asked != NULL) return *asked;
-    const bool is_offered[] = {true, true, may_be_arms, evd_sheet_rows_may_be_experiments(place->sheet),
-                               takes_effects(reader)};
+    const bool is_offered[] = {true, true, may_be_arms, evd_sheet_rows_may_be_experiments(place->sheet), true};
     struct evd_imported_option *options = NULL;
     size_t count = 0;
     for (size_t i = 0; i < EVD_COUNT_OF(all); i++)
@@ -253,7 +248,7 @@ size_t evd_sheet_store(struct evd_sheet_reader *reader, const struct evd_sheet_p
     size_t arms[EVD_SHEET_GROUPS];
     assert(count > 0 && count <= EVD_SHEET_GROUPS);
     const struct evd_text repeats = evd_sheet_stated_repeats(reader, place->sheet);
-    const bool is_effect = equals(repeats, "effects") && takes_effects(reader);
+    const bool is_effect = equals(repeats, "effects");
     *ret_is_stored = false;
     if (evd_sheet_was_entered_twice(reader, place, study, given, count)) {
         evd_sheet_omit(reader, place->sheet, place->row, "An earlier row has these numbers under another label.");

@@ -18,7 +18,7 @@ static struct evd_review_file file_of(const struct example *example, struct evd_
                        example->answers != NULL ? "|" : "")
             .bytes;
     struct evd_review_file file = sheet_file(evd_text_from(example->file), answers, json, arena);
-    file.takes_correlated_rows = file.takes_fractional_sizes = file.takes_ratios_of_means = true;
+    file.takes_fractional_sizes = file.takes_ratios_of_means = true;
     return file;
 }
 
