@@ -1,7 +1,7 @@
 // Arms in a comparison, impossible numbers at Finalise, and the claim on a comparison.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Page } from 'playwright-core';
+import type { Page, Route } from 'playwright-core';
 import { ComparedArms } from '../../web/src/pages/conflicts/compared-arms.js';
 import { suggestPairs } from '../../web/src/pages/conflicts/resolution-pairs.js';
 import type { Caller } from '../http/support/caller.js';
@@ -151,4 +151,19 @@ story('a comparison names who holds it, and is free once she leaves it or closes
   await Promise.all([ended, closeTab(bens)]);
   const task = `${taskPath(review, review.studies[1])}/task`;
   assert.equal((await body(ada.get(task))).task.claim, undefined);
+});
+
+story('leaving does not cancel a Finalise that is under way, and claims no other study', async () => {
+  const { review, ada, show } = await pairOf([USUAL(), USUAL()], [USUAL(), USUAL()]);
+  const page = await show(ada);
+  const claims: string[] = [];
+  page.on('request', (request) => /\/(task\/release|tasks\/next)$/.test(request.url()) && claims.push(request.url()));
+  const held = new Promise<Route>((resolve) => void page.route(/\/task\/complete$/, resolve));
+  await page.getByRole('button', { name: 'Finalise', exact: true }).click();
+  const route = await held;
+  await page.getByRole('link', { name: 'Studies' }).first().click();
+  await page.locator('.differences').waitFor({ state: 'detached' });
+  await Promise.all([page.waitForResponse(/\/task\/complete$/), route.continue()]);
+  assert.deepEqual(await finalValues(review, ada, 'events'), [5, 9]);
+  assert.deepEqual(claims, []);
 });

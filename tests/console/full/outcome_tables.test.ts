@@ -21,7 +21,7 @@ const RESULTS = [
 const COLUMNS = ['time', 'm1i', 'sd1i', 'n1i', 'm2i', 'sd2i', 'n2i'];
 const effectsWith = (n: number) => ['12 weeks|9.5|2.8|38|14.7|4.1|39', `4 weeks|12.1|3.4|${n}|15.2|3.9|41`];
 
-story('two arms at two times take 18 actions and their pairing 2, and a correction reopens a choice', async () => {
+story('two arms at two times take 18 actions and their pairing 3, and a correction reopens a choice', async () => {
   const { ada, ben, show, effects } = await trial(PAIN);
   async function extract(person: typeof ada, arms: [string, string], keys: string) {
     const page = await show(person, 'extract'),

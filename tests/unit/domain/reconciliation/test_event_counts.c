@@ -13,7 +13,7 @@ static const char counted_form[] =
     "{'id':'count','kind':'integer','unit':'row','measures':'eventCount'},"
     "{'id':'years','kind':'decimal','unit':'row','measures':'personTime'},"
     "{'id':'n','kind':'decimal','unit':'row','measures':'participants'},"
-    "{'id':'lacks','kind':'choices','unit':'row','measures':'notReported','options':[{'id':'participants'}]}]";
+    "{'id':'lacks','kind':'multichoice','unit':'row','measures':'notReported','options':[{'id':'participants'}]}]";
 
 #define ARM_OF_8 "'arm=1':'Drug','arm=1/size':8,'row=2':'Row','row=2/of':['1'],"
 

@@ -134,13 +134,15 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
 
   async function send(explained: Explained) {
     const label = 'Finalise the answers';
-    await listedIfCutOff({ label, advice: 'Your choices are kept. Choose Finalise again.' }, () =>
-      tracked(label, () => autosave.send(), { refresh: false }),
-    );
-    const request = { ...autosave.task.bases, ...explained };
-    await api.post(`${TASK}/complete`, opened.ids, request, { resumes: true, refresh: false });
-    opened.claim.forget();
+    await opened.claim.endWith(async () => {
+      await listedIfCutOff({ label, advice: 'Your choices are kept. Choose Finalise again.' }, () =>
+        tracked(label, () => autosave.send(), { refresh: false }),
+      );
+      const request = { ...autosave.task.bases, ...explained };
+      await api.post(`${TASK}/complete`, opened.ids, request, { resumes: true, refresh: false });
+    });
     if (back) return navigate(back.href);
+    if (opened.claim.isClosed) return;
     const next = await Reconciliation.next(api.client, { project: api.project, form: opened.ids.form });
     const study = next.outcome === 'Done' && next.receipt.task?.studyId;
     navigate(
@@ -148,17 +150,18 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
     );
   }
 
-  async function release() {
-    await autosave.send();
-    await api.post(`${TASK}/release`, opened.ids, { generation: task.generation });
-    opened.claim.forget();
+  /** `first` is sent while the claim still holds. */
+  async function release(first?: () => Promise<unknown>) {
+    await opened.claim.endWith(async () => {
+      await first?.();
+      await autosave.send();
+      await api.post(`${TASK}/release`, opened.ids, { generation: task.generation });
+    });
     navigate(back?.href ?? link('comparisons'));
   }
 
-  async function requestReview(request: ReviewRequest) {
-    await api.post(`${TASK}/request-review`, opened.ids, { ...request, generation: task.generation });
-    await release();
-  }
+  const requestReview = (request: ReviewRequest) =>
+    release(() => api.post(`${TASK}/request-review`, opened.ids, { ...request, generation: task.generation }));
 
   return (
     <>
@@ -257,7 +260,7 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
               </Button>
             )}
           </MoreMenu>
-          <Button action={action} onClick={release}>
+          <Button action={action} onClick={() => release()}>
             {back && !autosave.hasChanges ? back.label : 'Leave for later'}
           </Button>
           <Button action={action} kind="primary" onClick={publish}>

@@ -14,14 +14,27 @@ export class EditorClaim {
     readonly ids: { study: string; form: string },
   ) {}
 
+  /** The page was left. */
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
   async take(): Promise<void> {
     this.#task = (await this.api.post(`${TASK}/start`, this.ids, {})).task;
     if (this.#isClosed) await this.release();
   }
 
-  /** Another command has ended the claim. */
-  forget(): void {
+  /** Runs work that ends the claim itself. Leaving meanwhile releases nothing, or the daemon would refuse the work. */
+  async endWith(work: () => Promise<unknown>): Promise<void> {
+    const task = this.#task;
     this.#task = undefined;
+    try {
+      await work();
+    } catch (error) {
+      this.#task ??= task;
+      if (this.#isClosed) void this.release();
+      throw error;
+    }
   }
 
   /**
@@ -30,7 +43,7 @@ export class EditorClaim {
    */
   async release(): Promise<void> {
     const task = this.#task;
-    this.forget();
+    this.#task = undefined;
     if (!task || task.assignment) return;
     const { client, project } = this.api;
     const { outcome } = await client.commands.send(
