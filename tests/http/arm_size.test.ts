@@ -251,3 +251,36 @@ test('the first Save on the new version stores an old n, which can then be chang
   assert.deepEqual(await sizes(ben), []);
   await verified(trial.review);
 });
+
+test('an old n can be withdrawn by the first Save on the new version', async (context) => {
+  const { held, trial, ada } = await oldTrial(context, { choosesSize: false });
+  await activate(held);
+  await trial.publish({ policy: { completed: 'keepCounted' } });
+  const { question, path } = await answerTo(trial, ada, 300, SIZE);
+  await trial.complete(ada, [], { withdrawn: [{ question, path }] });
+  assert.deepEqual(valuesOf((await trial.session(ada)).answers, SIZE), []);
+  await verified(trial.review);
+});
+
+test('an old n that overruled both reviewers is chosen again, until one of them changes hers', async (context) => {
+  const held = await Daemon.start({ activation: 'hold' });
+  context.after(() => held.done());
+  const trial = await SizedTrial.of(held, 2);
+  const { admin } = trial.review;
+  const ada = await trial.extract(withOldNotes(300));
+  await trial.extract(withOldNotes(300));
+  const { view, bases } = await start(admin, trial.task);
+  const copy = view.rows.find(({ values }) => values[0]!.marks?.fromArm)!;
+  const answers = [{ question: copy.question, path: copy.path, value: 285, marks: COPY, baseRevision: null }];
+  await body(admin.post(`${trial.task}/task/complete`, { ...bases, resolution: { answers } }));
+  await activate(held);
+  await trial.publish({ policy: { completed: 'keepCounted' } });
+  const chosenSizes = async () => valuesOf((await trial.get('task')).saved.answers, SIZE);
+
+  await trial.complete(ada, []);
+  await approve(trial.review);
+  assert.deepEqual([await chosenSizes(), await trial.ratio()], [[285], '0.53']);
+  const { question, path, revision: baseRevision } = await answerTo(trial, ada, 300, SIZE);
+  await trial.complete(ada, [{ question, path, value: 310, baseRevision }]);
+  assert.deepEqual(await chosenSizes(), []);
+});

@@ -130,6 +130,7 @@ static void comparison_read(struct evd_call *call) {
     want_authors(call, state);
     read_sessions(call, state);
     state->renames = evd_renames_read(call, state->form);
+    evd_earlier_sizes_offer(call, state->study, &state->comparison, &state->based.resolution);
     if (!has_seen_inputs(state, task))
         evd_earlier_gold_offer(call, state->study, &state->comparison, &state->based.resolution);
 }

@@ -46,19 +46,22 @@ static bool has_whole_coverage(const struct evd_comparison *comparison) {
     return false;
 }
 
-static bool may_gain_arm_size(const struct evd_comparison *comparison) {
-    return evd_definition_version(comparison->definition)->seq > 1 &&
-           evd_definition_asks_arm_size(comparison->definition);
-}
-
 void evd_earlier_gold_offer(struct evd_call *call, const struct evd_study *study,
                             const struct evd_comparison *comparison, struct evd_resolution *resolution) {
-    if (!comparison->by_duty || comparison->candidate_count == 0 ||
-        (has_whole_coverage(comparison) && !may_gain_arm_size(comparison)) ||
+    if (!comparison->by_duty || comparison->candidate_count == 0 || has_whole_coverage(comparison) ||
         evd_gold_refuse_reader(call, study).code != EVD_OK)
         return;
     const struct evd_earlier_gold earlier = read_earlier(call, evd_task_find(study, call->ids.form)->gold, comparison);
-    if (gains_arm_size(&earlier, comparison))
-        evd_resolution_add_arm_sizes(resolution, comparison, earlier.answers, evd_call_arena(call));
     evd_resolution_add_uncovered(resolution, comparison, earlier.answers, evd_call_arena(call));
+}
+
+void evd_earlier_sizes_offer(struct evd_call *call, const struct evd_study *study,
+                             const struct evd_comparison *comparison, struct evd_resolution *resolution) {
+    if (!evd_definition_asks_arm_size(comparison->definition) ||
+        evd_definition_version(comparison->definition)->seq == 1 || evd_gold_refuse_reader(call, study).code != EVD_OK)
+        return;
+    struct evd_earlier_gold earlier = read_earlier(call, evd_task_find(study, call->ids.form)->gold, comparison);
+    if (!gains_arm_size(&earlier, comparison)) return;
+    evd_old_candidates_read(&earlier.compared, comparison->definition, evd_call_arena(call));
+    evd_resolution_add_arm_sizes(resolution, &earlier.compared, comparison, earlier.answers, evd_call_arena(call));
 }

@@ -81,6 +81,10 @@ struct evd_earlier_gold evd_earlier_gold_read(struct evd_call *call, const struc
 void evd_earlier_gold_offer(struct evd_call *call, const struct evd_study *study,
                             const struct evd_comparison *comparison, struct evd_resolution *resolution);
 
+/** Likewise evd_resolution_add_arm_sizes, if that gold is from before the form asked for an arm's n. */
+void evd_earlier_sizes_offer(struct evd_call *call, const struct evd_study *study,
+                             const struct evd_comparison *comparison, struct evd_resolution *resolution);
+
 struct evd_gold_publication;
 
 /**

@@ -2,6 +2,7 @@
 
 #include "domain/reconciliation/moves.h"
 #include "evidenced/domain/forms/measure.h"
+#include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/records/list.h"
 
 static struct evd_gold_answers answers_new(size_t capacity, struct evd_arena *arena) {
@@ -193,12 +194,31 @@ static bool is_decided(const struct evd_resolution *resolution, evd_uuid context
     return false;
 }
 
-void evd_resolution_add_arm_sizes(struct evd_resolution *resolution, const struct evd_comparison *comparison,
-                                  struct evd_gold_answers earlier, struct evd_arena *arena) {
+/* Does the reviewer still give each arm's n that she gave in `then`? */
+static bool keeps_arm_sizes(const struct evd_comparison *comparison, const struct evd_candidate *then,
+                            struct evd_arena *arena) {
+    const struct evd_candidate *now = evd_comparison_candidate(comparison, then->author);
+    for (size_t i = 0; now != NULL && i < then->count; i++) {
+        const struct evd_annotation_revision *size = then->revisions[i];
+        const struct evd_question *question = evd_definition_question(comparison->definition, size->question);
+        if (question == NULL || evd_question_measure(question) != EVD_MEASURE_ARM_SIZE) continue;
+        const struct evd_compared *row = evd_comparison_find_own(comparison, then->author, size);
+        const struct evd_answer *own = row == NULL ? NULL : row->answers[now - comparison->candidates];
+        if (own == NULL || !evd_values_agree(question, own->value, &size->value, arena)) return false;
+    }
+    return true;
+}
+
+void evd_resolution_add_arm_sizes(struct evd_resolution *resolution, const struct evd_comparison *compared,
+                                  const struct evd_comparison *comparison, struct evd_gold_answers earlier,
+                                  struct evd_arena *arena) {
+    for (size_t i = 0; i < compared->candidate_count; i++)
+        if (!keeps_arm_sizes(comparison, &compared->candidates[i], arena)) return;
     for (size_t i = 0; i < earlier.count && resolution->answers.count < EVD_LIMIT_PINS; i++) {
         const struct evd_compared *row = evd_comparison_find(comparison, evd_context_of(&earlier.answers[i]));
-        if (row == NULL || row->agreed || evd_question_measure(row->question) != EVD_MEASURE_ARM_SIZE ||
-            earlier.origins[i] != EVD_ORIGIN_RECONCILED || is_decided(resolution, row->context))
+        if (row == NULL || evd_question_measure(row->question) != EVD_MEASURE_ARM_SIZE ||
+            earlier.origins[i] != EVD_ORIGIN_RECONCILED || is_decided(resolution, row->context) ||
+            (row->agreed && evd_values_agree(row->question, row->value, earlier.answers[i].value, arena)))
             continue;
         const struct evd_answer_change choice = choice_of(&earlier.answers[i], arena);
         EVD_LIST_PUT(arena, resolution->answers, NULL, &choice);

@@ -30,8 +30,12 @@ struct evd_gold_answers evd_gold_retain(struct evd_gold_answers gold, struct evd
 void evd_resolution_add_uncovered(struct evd_resolution *resolution, const struct evd_comparison *comparison,
                                   struct evd_gold_answers earlier, struct evd_arena *arena);
 
-/** Choose again each arm's n that a reconciler had chosen in `earlier`, where it is an undecided difference. */
-void evd_resolution_add_arm_sizes(struct evd_resolution *resolution, const struct evd_comparison *comparison,
-                                  struct evd_gold_answers earlier, struct evd_arena *arena);
+/**
+ * Choose again each arm's n that a reconciler had chosen in `earlier`, where it is undecided and not what all agree on.
+ * Does nothing if a reviewer has changed an arm's n since `compared`, the comparison behind `earlier`.
+ */
+void evd_resolution_add_arm_sizes(struct evd_resolution *resolution, const struct evd_comparison *compared,
+                                  const struct evd_comparison *comparison, struct evd_gold_answers earlier,
+                                  struct evd_arena *arena);
 
 #endif

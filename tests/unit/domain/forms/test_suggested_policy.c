@@ -27,6 +27,8 @@ static const struct evd_definition *definition_of(const char *questions, struct 
 #define COUNTRY(more)          ASK("country", "text", more)
 #define FUNDER(more)           ASK("funder", "text", more)
 #define DESIGN(more)           ASK("design", "multichoice", ",'options':[{'id':'a','label':'A'},{'id':'b','label':'B'}]" more) ","
+#define ARMS                   ASK("arm", "unit", ",'measures':'arm'")
+#define ARM_SIZE(more)         ASK("arm.n", "integer", ",'unit':'arm','measures':'armSize'" more)
 #define WHEN(any_of)           ",'parent':{'questionId':'design','anyOf':[" any_of "]}"
 #define LIST(outcomes)         ASK("listed", "choice", ",'measures':'listedOutcome','options':[" outcomes "]")
 #define OUTCOME(id, subgroups) "{'id':'" id "','label':'O','outcome':{'type':'events','subgroups':[" subgroups "]}}"
@@ -38,6 +40,8 @@ static const struct {
     {COUNTRY(""), COUNTRY(",'help':'Where?'"), .adds = false},
     {COUNTRY(""), COUNTRY("") "," FUNDER(""), .adds = true},
     {COUNTRY(""), COUNTRY(REQUIRED), .adds = true},
+    {ARMS, ARMS "," ARM_SIZE(""), .adds = false},
+    {ARMS, ARMS "," ARM_SIZE(REQUIRED), .adds = true},
     {COUNTRY(REQUIRED), COUNTRY(""), .adds = false},
     {COUNTRY(""), ASK("country", "integer", ""), .adds = true},
     {COUNTRY("") "," FUNDER(""), FUNDER(""), .adds = false},
