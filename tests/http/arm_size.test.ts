@@ -14,10 +14,10 @@ import {
 } from './support/arm_sizes.js';
 import type { Caller, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { approve, start } from './support/gold.js';
+import { approve, choose, reconcile, start } from './support/gold.js';
 import { ask } from './support/outcome-form.js';
 import { read, settled } from './support/publishing.js';
-import { cells, exported, questions as WITH_OWN_SIZE, type Tree } from './support/results.js';
+import { cells, complete, exported, questions as WITH_OWN_SIZE, type Tree } from './support/results.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -283,4 +283,68 @@ test('an old n that overruled both reviewers is chosen again, until one of them 
   const { question, path, revision: baseRevision } = await answerTo(trial, ada, 300, SIZE);
   await trial.complete(ada, [{ question, path, value: 310, baseRevision }]);
   assert.deepEqual(await chosenSizes(), []);
+});
+
+test('a number that people entered wins over its mark as a copy', async () => {
+  const trial = await SizedTrial.of(daemon, 2);
+  const changed = () => withCopy(300).map((each) => (each.marks ? { ...each, value: 285 } : each));
+  await trial.extract(changed());
+  await trial.extract(changed());
+  await approve(trial.review);
+  assert.equal(await trial.ratio(), '0.53');
+  const { view, bases } = await start(trial.review.admin, trial.task);
+  const { question, path } = view.rows.find(({ values }) => values[0]!.value === 285)!;
+  const answers = [{ question, path, value: 250, marks: COPY, baseRevision: null }];
+  await body(trial.review.admin.post(`${trial.task}/task/complete`, { ...bases, resolution: { answers } }));
+  assert.deepEqual(
+    [await trial.ratio(), (await trial.gold()).answers.flatMap(({ marks }) => marks ?? [])],
+    ['0.60', []],
+  );
+  await verified(trial.review);
+});
+
+test('an arm inside an experiment gives its n to its results', async () => {
+  const review = await Review.create(daemon);
+  await review.addForm({ target: 1 }, [
+    { id: 'experiment', label: 'Experiments', kind: 'unit' },
+    ask('arm', 'unit', 'experiment'),
+    ask('control', 'boolean', 'arm'),
+    ask('outcome', 'unit', 'arm'),
+    ...['events', 'participants'].map((id) => ask(id, 'integer', 'outcome')),
+  ] as Schemas['QuestionInput'][]);
+  await review.addStudies([{ customId: 'S' }]);
+  const arm = (name: string, n: number): Tree => ({
+    arm: name,
+    control: name === 'Placebo',
+    [SIZE]: n,
+    outcome: { instances: [{ outcome: 'Death', events: 20 }] },
+  });
+  const experiment = { experiment: 'First', arm: { instances: [arm('Drug', 300), arm('Placebo', 100)] } };
+  await complete(review, await review.member('reviewer'), review.studies[0]!, {
+    experiment: { instances: [experiment] },
+  });
+  await approve(review);
+  assert.deepEqual(cells(await exported(review, 'effects.csv'), 'n1i', 'n2i'), ['300|100']);
+});
+
+test('final answers on a newer version than their old and new candidates are sound', async (context) => {
+  const held = await Daemon.start({ activation: 'hold' });
+  context.after(() => held.done());
+  const trial = await SizedTrial.of(held, 2);
+  const fundersOf = (...ids: string[]) => ({
+    ...FUNDER,
+    kind: 'choice',
+    options: ids.map((id) => ({ id, label: id })),
+  });
+  await trial.publish({ policy: { completed: 'keepCounted' } }, fundersOf('State', 'Crown'));
+  const answers = () => [...withOldNotes(300), { question: 'funder', value: 'Crown', baseRevision: null }];
+  const ada = await trial.extract(answers());
+  await trial.extract(answers());
+  await activate(held);
+  const { question, path, revision: baseRevision } = await answerTo(trial, ada, 30);
+  await trial.complete(ada, [{ question, path, value: 30, notes: 'Table 2', baseRevision }]);
+  await trial.publish({ policy: { completed: 'keepCounted' } }, fundersOf('State', 'Charity'));
+  const gold = await reconcile(trial.review.admin, trial.task, choose({ funder: 'State' }));
+  assert.deepEqual([gold.formVersion, valuesOf(gold.answers, SIZE)], [3, [300]]);
+  await verified(trial.review);
 });

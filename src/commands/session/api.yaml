@@ -314,7 +314,7 @@ types:
   answer_marks:
     description: Facts about an answer's value. Leave them out when you change the value.
     members:
-      fromArm: This n of a result is a copy of its arm's. In final answers, it gets the arm's final n.
+      fromArm: This n of a result is a copy of its arm's. It follows the arm's final n, unless it differs from its reviewer's or a resolution gives it.
       doubts: What somebody should still check against the paper.
       percent: The percentage that is printed beside this count, as a decimal. It is checked against n.
   answer_place:

@@ -1,6 +1,7 @@
 #include "domain/reconciliation/arm_copies.h"
 
 #include "domain/forms/answer_private.h"
+#include "domain/reconciliation/alignment.h"
 #include "evidenced/domain/forms/arm_size.h"
 #include "evidenced/domain/forms/marks.h"
 #include "evidenced/domain/forms/measure.h"
@@ -24,8 +25,27 @@ static evd_uuid key_of_result(const struct evd_compared *row) {
     return evd_answer_context(EVD_TEXT(""), row->first->path, row->first->path_count);
 }
 
+static void mark_as_own(struct evd_answer *answer, struct evd_arena *arena) {
+    answer->marks = evd_arena_copy(arena, answer->marks, sizeof *answer->marks);
+    answer->marks->is_from_arm = false;
+}
+
+static void unmark_own_sizes(const struct evd_definition *definition, struct evd_answer *answers, size_t count,
+                             struct evd_arena *arena) {
+    const struct evd_arm_index index = evd_arm_index_of(definition, answers, count, arena);
+    for (struct evd_answer *each = answers; each < answers + count; each++) {
+        if (!evd_marks_say_copy(each->marks)) continue;
+        const struct evd_answer *size = evd_arm_index_find_size(&index, each);
+        if (size == NULL || each->value->kind != EVD_ANSWER_INTEGER || size->value->integer != each->value->integer)
+            mark_as_own(each, arena);
+    }
+}
+
 void evd_arm_copies_find(struct evd_comparison *comparison, struct evd_arena *arena) {
     if (!evd_definition_asks_arm_size(comparison->definition)) return;
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        unmark_own_sizes(comparison->definition, comparison->alignment->answers[i], comparison->candidates[i].count,
+                         arena);
     struct evd_answer *answers = EVD_NEW_ARRAY(arena, struct evd_answer, comparison->row_count);
     struct evd_uuid_map unreported;
     evd_uuid_map_init(&unreported, arena, 1);
@@ -55,8 +75,8 @@ static enum evd_gold_origin origin_of(const struct evd_gold_answers *gold, const
     return gold->origins[at];
 }
 
-void evd_arm_copies_follow(const struct evd_comparison *comparison, struct evd_gold_answers *gold, size_t unchosen,
-                           struct evd_errors *errors) {
+void evd_arm_copies_follow(const struct evd_comparison *comparison, struct evd_gold_answers *gold, size_t chosen,
+                           size_t unchosen, struct evd_errors *errors) {
     static const struct evd_text nothing;
     if (!evd_definition_asks_arm_size(comparison->definition)) return;
     const struct evd_arm_index index =
@@ -68,6 +88,10 @@ void evd_arm_copies_follow(const struct evd_comparison *comparison, struct evd_g
         if (size == NULL && i >= unchosen)
             evd_answer_note(copy, EVD_TEXT(""), EVD_ERROR_UNRESOLVED, "required", nothing, nothing, errors);
         if (size == NULL || (i < unchosen && size->value->integer == copy->value->integer)) continue;
+        if (i < chosen) {
+            mark_as_own(copy, errors->arena);
+            continue;
+        }
         gold->origins[i] = origin_of(gold, size);
         copy->value = evd_arena_copy(errors->arena, size->value, sizeof *size->value);
         copy->quotes = size->quotes;

@@ -117,7 +117,7 @@ static void add_agreed(const struct evd_comparison *comparison, const struct evd
     }
     for (size_t i = 0; i < copy_count; i++)
         gold->answers[gold->count++] = copies[i];
-    evd_arm_copies_follow(comparison, gold, gold->count - copy_count, errors);
+    evd_arm_copies_follow(comparison, gold, resolution->answers.count, gold->count - copy_count, errors);
 }
 
 bool evd_comparison_has_partial_load(const struct evd_comparison *comparison) {

@@ -235,15 +235,21 @@ void evd_old_candidates_read(struct evd_comparison *comparison, const struct evd
     struct evd_candidate *candidates = comparison->candidates;
     const bool asks_size = evd_definition_asks_arm_size(definition);
     bool has_marks = false;
-    for (size_t i = 0; i < comparison->candidate_count; i++)
+    for (size_t i = 0; i < comparison->candidate_count; i++) {
+        if (candidates[i].stored == NULL) {
+            candidates[i].stored = candidates[i].revisions;
+            candidates[i].stored_count = candidates[i].count;
+        }
+        candidates[i].revisions = candidates[i].stored;
+        candidates[i].count = candidates[i].stored_count;
         for (size_t at = 0; at < candidates[i].count; at++)
             has_marks |= candidates[i].revisions[at]->marks != NULL;
+    }
     for (size_t i = 0; (asks_size || has_marks) && i < comparison->candidate_count; i++) {
         const struct evd_revision_list read =
             evd_old_notes_read((struct evd_revision_list){candidates[i].revisions, candidates[i].count}, definition,
                                !candidates[i].has_arm_sizes, arena);
         candidates[i].revisions = read.items;
         candidates[i].count = read.count;
-        candidates[i].has_arm_sizes |= asks_size;
     }
 }

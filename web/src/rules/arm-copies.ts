@@ -25,7 +25,7 @@ function armAbove(tree: FormTree, { path = [] }: Place): Place | undefined {
   return undefined;
 }
 
-/** The copy with its arm's n, as the daemon stores it in final answers. Undefined if the arm has no n. */
+/** The copy with its arm's n. Undefined if the arm has no n. */
 export function followArm(tree: FormTree, copy: Answer): Answer | undefined {
   const arm = armAbove(tree, copy);
   const size = arm && armSize(tree, arm);

@@ -160,14 +160,16 @@ export function separate(resolution: Resolution, row: Row, candidate: string): R
   return { ...resolution, unpaired: [...(resolution.unpaired ?? []), { instance, candidate }] };
 }
 
-/** What to publish: everything that the choices have made inapplicable is withdrawn. */
+/** What to publish: everything that the choices have made inapplicable is withdrawn, and chosen copies are as shown. */
 export function withoutHidden(rows: Row[], resolution: Resolution, tree: FormTree): Resolution {
   const hidden = rows.filter((row) => !tree.asks(row)).map(({ question, path }) => ({ question, path }));
   const asked = (place: Place) => tree.asks(place);
   const hiddenKeys = new Set(hidden.map(keyOf));
   return {
     ...resolution,
-    answers: resolution.answers.filter(asked),
+    answers: resolution.answers
+      .filter(asked)
+      .map((answer) => ({ ...answer, ...(isCopy(answer) && followArm(tree, answer)) })),
     // A withdrawal under a removed outcome has no row. It stays, in case the outcome is listed again.
     withdrawn: [...(resolution.withdrawn?.filter((place) => !hiddenKeys.has(keyOf(place))) ?? []), ...hidden],
     confirmed: [...(resolution.confirmed?.filter(asked) ?? []), ...hidden],

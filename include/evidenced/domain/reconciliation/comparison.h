@@ -46,6 +46,9 @@ struct evd_candidate {
     struct evd_coverage coverage;
     const struct evd_annotation_revision **revisions;
     size_t count;
+    /* As they are stored, once the reader of old notes has replaced `revisions`; else NULL. */
+    const struct evd_annotation_revision **stored;
+    size_t stored_count;
     bool has_arm_sizes;    /* false: an old note may hold an arm's n */
     evd_uuid order;        /* set by evd_compare */
     struct evd_text label; /* set by evd_compare: A to Z, then AA */

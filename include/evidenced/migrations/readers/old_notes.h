@@ -65,7 +65,8 @@ struct evd_revision_list evd_old_notes_read(struct evd_revision_list answers, co
 
 /**
  * Give the candidates today's shape, as evd_old_notes_read does. If they are all old and the definition does not ask
- * for an arm's n, they stay as they are: stored final answers must still follow from them, byte for byte.
+ * for an arm's n, they stay as they are: stored final answers must still follow from them, byte for byte. Each call
+ * starts from the stored answers.
  */
 void evd_old_candidates_read(struct evd_comparison *comparison, const struct evd_definition *definition,
                              struct evd_arena *arena);

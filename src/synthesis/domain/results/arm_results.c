@@ -96,6 +96,7 @@ struct context {
     struct evd_texts subgroups;
     evd_uuid outcome_id;
     bool asks_outcome;
+    bool is_part_of_arm; /* a subgroup lies within the arm, and not around it as an experiment does */
 };
 
 static void add_to_key(const struct search *search, struct context *context, enum evd_measure measure,
@@ -188,7 +189,9 @@ static struct context context_of(const struct search *search, const struct evd_e
     if (context.holder != NULL)
         context.arm = evd_element_is_arm(context.holder) ? context.holder : referenced_arm(search, context.holder);
     add_chain(search, &context, context.arm, NULL);
+    const size_t around_arm = context.subgroups.count;
     add_chain(search, &context, element, context.arm);
+    context.is_part_of_arm = context.subgroups.count > around_arm;
     return context;
 }
 
@@ -277,7 +280,7 @@ static void add_element(struct search *search, const struct evd_element *element
     struct context context = context_of(search, element);
     struct evd_reported *reported =
         evd_reported_of(search->elements, element, context.holder, context.arm, search->arena);
-    if (context.arm != NULL && context.subgroup.size_bytes == 0) /* a subgroup has only some of the arm */
+    if (context.arm != NULL && !context.is_part_of_arm)
         evd_reported_take_arm_size(reported, search->elements, context.arm, search->arena);
     add_descriptions(search, &context, reported);
     struct evd_found_result model = {.result.subject = {.arm = context.arm == NULL ? EVD_TEXT("") : context.arm->name,
