@@ -97,3 +97,17 @@ test('a refused operation ends as its problem', async () => {
   assert.equal(refused.operation!.result!.blockerCount, 1);
   assert.equal((await client.operations.follow(review.project, refused.operation!.id)).outcome, 'Done');
 });
+
+test('a refused import or bulk update ends as its problem, which has the report', async () => {
+  const { review, client } = await setUp();
+  await review.addStudies([{ title: 'One', doi: '10.1000/1', pmid: '1' }, { title: 'Two', doi: '10.1000/2', pmid: '2' }]);
+  const ofBoth = 'title,doi,pmid\n,10.1000/1,2\n';
+  const imported = await client.operations.importFile(review.project, ofBoth);
+  assert.ok(imported.outcome === 'ValidationFailed', imported.outcome);
+  assert.equal(imported.operation!.counts.refused, 1);
+  const unknown = `studyId,title\n${review.project},New\n`;
+  const updated = await client.operations.bulkUpdate(review.project, unknown);
+  assert.equal(updated.outcome === 'ValidationFailed' && updated.operation!.status, 'refused');
+  const shown = await client.operations.bulkUpdate(review.project, unknown, { refusalAsProblem: false });
+  assert.equal(shown.outcome === 'Done' && shown.operation.status, 'refused');
+});

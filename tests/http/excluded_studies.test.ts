@@ -109,7 +109,7 @@ test('Maybes alone include no study at full text, also if the profiles were made
   const [ada, study] = [await review.member('reviewer'), review.studies[0]!];
   const afterMaybe = async (step: Screening) => {
     await body(step.decide(ada, study, 'include', { unsure: true }));
-    return (await step.read(review.admin, study)).outcome!.final;
+    return (await step.read(review.admin, study)).outcome!.finalResult;
   };
   assert.deepEqual([await afterMaybe(abstracts), await afterMaybe(fullTexts)], ['Included', 'Conflict']);
 

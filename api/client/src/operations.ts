@@ -29,6 +29,8 @@ type RefusalOption = {
 };
 
 export type ImportOptions = FollowOptions & Pick<CommandOptions, 'intent' | 'onId'> & {
+  /** False: a refused operation is `Done`, for a caller that shows its report either way. */
+  refusalAsProblem?: boolean;
   /** Only a hint: the service detects the format from the content. */
   mediaType?: string;
   dryRun?: boolean;
@@ -190,7 +192,7 @@ export class Operations {
    */
   async run<P extends OperationPath>(template: P, request: OperationRequest<P>, options: FollowOptions & CommandOptions & { refusalAsProblem?: true } = {}): Promise<OperationResult> {
     const begun = await this.#commands.send('post', template, request, options);
-    return this.#toTheEnd(request.path.project, begun as Result<OperationView>, { ...options, refusalAsProblem: true });
+    return this.#toTheEnd(request.path.project, begun as Result<OperationView>, options);
   }
 
   /** Cancel an operation, and follow its rollback to the end. */
@@ -221,10 +223,11 @@ export class Operations {
   }
 
   async #toTheEnd(project: string, begun: Result<OperationView>, options: FollowOptions & RefusalOption): Promise<OperationResult> {
+    const { refusalAsProblem = true } = options;
     if (begun.outcome !== 'Done') return begun;
     options.onProgress?.(begun.receipt);
-    const wantsProblem = options.refusalAsProblem && begun.receipt.status === 'refused';
+    const wantsProblem = refusalAsProblem && begun.receipt.status === 'refused';
     if (begun.receipt.status !== 'running' && !wantsProblem) return { outcome: 'Done', operation: begun.receipt };
-    return this.follow(project, begun.receipt.id, options);
+    return this.follow(project, begun.receipt.id, { ...options, refusalAsProblem });
   }
 }

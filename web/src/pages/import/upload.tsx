@@ -94,6 +94,7 @@ export function Upload({
       setEntries((all) => all.map((entry, at) => (at === index ? { file, ...shown } : entry)));
     const options = {
       dryRun: !previewed,
+      refusalAsProblem: false, // its report is shown like any other
       // Records are skipped only if the dry run has shown that some would be.
       skipRefused: !previewed || Boolean(previewed.counts.refused),
       ...(repeat === 'same' && { sourceType: 'update' as const }),
