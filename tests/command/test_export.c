@@ -295,7 +295,7 @@ START_TEST(a_form_that_was_never_published_gives_a_header_alone) {
     struct streamed csv = export(&evd_command_export_answers_csv, PAGE);
     struct csv_rows rows = csv_rows_of(csv.bytes, csv.size_bytes);
     ck_assert_uint_eq(rows.count, 1);
-    ck_assert_uint_eq(rows.columns, REVIEW_FIXED + 1);
+    ck_assert_uint_eq(rows.columns, REVIEW_FIXED + 2);
     struct streamed ndjson = export(&evd_command_export_answers_ndjson, PAGE);
     ck_assert_uint_eq(ndjson.size_bytes, 0);
     struct streamed manifest = export(&evd_command_export_manifest, PAGE);

@@ -73,7 +73,7 @@ static void end(void) {
 
 static void expect_row(const struct csv_rows *rows, size_t row, const char *const expected[3]) {
     char cells[500] = "";
-    for (size_t i = FIXED; i < rows->columns; i++) {
+    for (size_t i = FIXED; i + 1 < rows->columns; i++) {
         const char *cell = rows->cells[row * rows->columns + i];
         size_t size = strlen(cells);
         if (cell[0] != '\0')
@@ -152,7 +152,7 @@ START_TEST(each_point_of_a_series_has_a_row_of_its_own) {
     struct streamed csv = review_export(&house, &evd_command_export_series_csv, PAGE);
     struct csv_rows rows = csv_rows_of(csv.bytes, csv.size_bytes);
     ck_assert_uint_eq(rows.count, 3);
-    ck_assert_uint_eq(rows.columns, FIXED + 4);
+    ck_assert_uint_eq(rows.columns, FIXED + 5);
     for (size_t i = 0; i < 2; i++) {
         ck_assert_str_eq(csv_cell(&rows, i + 1, "element/path"), "cohort=" C1 "/measured=pain");
         ck_assert_str_eq(csv_cell(&rows, i + 1, "study/title"), "Study 0");

@@ -397,7 +397,7 @@ START_TEST(the_manifest_counts_and_digests_what_the_files_hold) {
     expect_file(manifest, "answers.ndjson", &evd_command_export_answers_ndjson, 9);
     expect_file(manifest, "series.csv", &evd_command_export_series_csv, 0);
     json_t *columns = json_object_get(manifest, "columns");
-    ck_assert_uint_eq(json_array_size(columns), REVIEW_COLUMNS - REVIEW_FIXED - 1);
+    ck_assert_uint_eq(json_array_size(columns), REVIEW_COLUMNS - REVIEW_FIXED - 2);
     for (size_t i = 0; i < json_array_size(columns); i++)
         ck_assert_str_eq(json_string_value(json_object_get(json_array_get(columns, i), "name")),
                          review_header[REVIEW_FIXED + i]);

@@ -150,7 +150,8 @@ const char *const review_header[REVIEW_COLUMNS] = {"study/id",
                                                    "outcomes[pain]",
                                                    "quote",
                                                    "day",
-                                                   "answers/notes"};
+                                                   "answers/notes",
+                                                   "study/retracted"};
 
 const struct evd_command *const review_exports[REVIEW_EXPORTS] = {
     &evd_command_export_answers_csv, &evd_command_export_answers_ndjson, &evd_command_export_series_csv,

@@ -13,7 +13,7 @@
     "{'id':'outcomes','kind':'multichoice','options':[{'id':'death'},{'id':'stroke'},{'id':'pain'}]},"                 \
     "{'id':'quote','kind':'text'},{'id':'day','kind':'date'}]"
 
-enum { REVIEW_FIXED = 16, REVIEW_COLUMNS = REVIEW_FIXED + 11 }; /* columns before the first question's */
+enum { REVIEW_FIXED = 16, REVIEW_COLUMNS = REVIEW_FIXED + 12 }; /* columns before the first question's */
 extern const char *const review_header[REVIEW_COLUMNS];
 
 /** A form of these questions, bound to a stage and published, becomes the house's: house->form, ->stage and

@@ -226,8 +226,11 @@ static struct evd_outcome refuse_linked_account(const struct evd_member_change *
 }
 
 /* A script that was written before somebody was removed must not bring them back. */
-static struct evd_outcome refuse_unseen_removal(struct evd_call *call, const struct evd_membership *before) {
+static struct evd_outcome refuse_unseen_removal(struct evd_call *call, const struct evd_member_change *state) {
     const struct evd_set_member_request *request = call->request;
+    const struct evd_membership *before = state->before;
+    /* Only the load of a dump leaves no administrator. It took the roles, and nobody was removed. */
+    if (!other_admin_remains(state, request->investigator)) return evd_ok();
     const bool was_removed = before != NULL && before->roles.count == 0 && before->base.version > 1;
     if (!was_removed || request->roles.count == 0 || request->base != NULL) return evd_ok();
     struct evd_outcome stale = evd_stale_number(call, "membership", 0, before->base.version);
@@ -247,7 +250,7 @@ static struct evd_outcome set_refuse(struct evd_call *call) {
     if (outcome.code == EVD_OK)
         outcome = evd_link_requests_refuse_conflict(change->waiting, request->investigator, evd_uuid_nil());
     if (outcome.code == EVD_OK) outcome = evd_member_refuse_stale(call, state->before, request->base);
-    if (outcome.code == EVD_OK) outcome = refuse_unseen_removal(call, state->before);
+    if (outcome.code == EVD_OK) outcome = refuse_unseen_removal(call, state);
     if (outcome.code == EVD_OK) outcome = evd_member_change_refuse(state, call);
     if (outcome.code != EVD_OK) return outcome;
     if (change->locks_out || (!grants_admin(request->roles) && !other_admin_remains(state, request->investigator)))

@@ -21,7 +21,7 @@ export class Chain {
     const abstracts = await Screening.add(review, { agreement: { mode: 'single' } });
     const fullText = await Screening.add(
       review,
-      { agreement: { mode: fullTextMode } },
+      { agreement: { mode: fullTextMode, ...(!daemon.released && { unsureIsConflict: false }) } },
       { requiresInclude: abstracts.profile },
     );
     const chain = new Chain(
