@@ -6,10 +6,10 @@ import { Field, Form, textOf } from '../../ui/controls';
 import { ErrorNote, Note } from '../../ui/layout';
 import { useGet, useRead } from '../../api/query';
 
-const STATES: Record<Schemas['GoldState'], string> = {
+const STATES: Record<Schemas['GoldState'] | 'withdrawn', string> = {
   current: 'The final answers are up to date.',
-  outdated:
-    'An extraction or the form has changed, so a comparison is due. The results use these final answers, unless every extraction behind them was withdrawn.',
+  outdated: 'An extraction or the form has changed, so a comparison is due. The results use these final answers.',
+  withdrawn: 'Every extraction behind these final answers was withdrawn, so no result or export uses them.',
   queried: 'A query disputes the final answers. The results use them until they are replaced.',
 };
 
@@ -22,7 +22,8 @@ export function FinalAnswers({ stage, study, form, isInStage }: Props) {
   );
   const progress = useGet('/studies/{study}', { study }).value?.forms.find(({ formId }) => formId === form);
   if (!read.value) return <ErrorNote error={read.error} />;
-  const { goldId: baseGold, state = 'current' } = read.value;
+  const baseGold = read.value.goldId;
+  const state = read.value.withdrawn ? 'withdrawn' : (read.value.state ?? 'current');
 
   async function retract(data: FormData) {
     const reason = textOf(data, 'reason');
