@@ -52,7 +52,8 @@ const char *evd_recovery_header(const struct evd_recovery *run, struct evd_buffe
     for (size_t i = 0; i < json_array_size(run->questions); i++)
         append_cell(file, evd_text_from(evd_ctl_member(json_array_get(run->questions, i), "id")));
     evd_buffer_add_byte(file, '\n');
-    return "?encoding=UTF-8&column=load/study%3DstudyId&column=load/reviewer%3Dreviewer"
+    /* These are stored answers, so 888 or -99 is no code for a missing value. */
+    return "?encoding=UTF-8&answer=code%3Dnumber&column=load/study%3DstudyId&column=load/reviewer%3Dreviewer"
            "&column=load/decision%3Ddecision&column=load/reason%3Dreason";
 }
 

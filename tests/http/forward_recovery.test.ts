@@ -148,7 +148,7 @@ test('studies, votes and every kind of answer are recovered once', async (contex
   ]);
   for (const [i, study] of review.studies.entries()) {
     const flat = review.body({
-      participants: i + 1,
+      participants: i === 2 ? 888 : i + 1,
       dose: '1.500',
       begun: '2020-01-02',
       setting: ['clinic', 'home'],
