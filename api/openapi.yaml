@@ -38247,7 +38247,7 @@ components:
           type: boolean
           description: An inclusion whose Includes are all `unsure` is a Conflict. By default true for a stage's own profile if
             the stage follows another screening, and in CreateProfile for any profile but the project's first. An edit
-            that omits it keeps it.
+            that omits it keeps the published value.
     AgreementCell:
       type: object
       description: A cell of a contingency table.
@@ -38304,7 +38304,7 @@ components:
             - "null"
           description: An inclusion whose Includes are all `unsure` is a Conflict. By default true for a stage's own profile if
             the stage follows another screening, and in CreateProfile for any profile but the project's first. An edit
-            that omits it keeps it.
+            that omits it keeps the published value.
       additionalProperties: false
     AgreementMode:
       type: string
@@ -40679,7 +40679,8 @@ components:
       properties:
         fromArm:
           type: boolean
-          description: This n of a result is a copy of its arm's. In final answers, it gets the arm's final n.
+          description: This n of a result is a copy of its arm's. It follows the arm's final n, unless it differs from its
+            reviewer's or a resolution gives it.
         doubts:
           type: array
           maxItems: 50
@@ -40703,7 +40704,8 @@ components:
           type:
             - boolean
             - "null"
-          description: This n of a result is a copy of its arm's. In final answers, it gets the arm's final n.
+          description: This n of a result is a copy of its arm's. It follows the arm's final n, unless it differs from its
+            reviewer's or a resolution gives it.
         doubts:
           type:
             - array

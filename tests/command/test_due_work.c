@@ -304,7 +304,7 @@ static evd_uuid screening_stage;
 static void bypass_screening(void) {
     screening_stage = post(&writer, &evd_command_create_stage, writer.project,
                            "{'name':'Screening','profile':{'agreement':{'mode':'single'}}}");
-    const evd_uuid stages[] = {writer.stage, screening_stage};
+    const evd_uuid stages[] = {writer.stage, writer.other_stage, screening_stage};
     for (size_t i = 0; i < EVD_COUNT_OF(stages); i++) {
         struct evd_stage *stage = BEHIND_READ(&writer, stage, stages[i], &arena);
         stage->omits_excluded_since = 0;
@@ -314,6 +314,7 @@ static void bypass_screening(void) {
 
 static bool omits_excluded(void) {
     return BEHIND_READ(&writer, stage, writer.stage, &arena)->omits_excluded_since != 0 ||
+           BEHIND_READ(&writer, stage, writer.other_stage, &arena)->omits_excluded_since != 0 ||
            BEHIND_READ(&writer, stage, screening_stage, &arena)->omits_excluded_since != 0;
 }
 

@@ -1,6 +1,7 @@
 // With default settings, a study that screening excludes reaches no form and no total.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { idle } from './support/adoption.js';
 import { Daemon } from './support/daemon.js';
 import { BOTH, openForm, SECOND_ONLY } from './support/open_form.js';
 import { posted, read } from './support/publishing.js';
@@ -121,18 +122,23 @@ test('Maybes alone include no study at full text, also if the profiles were made
   }
   assert.equal(await afterEdit({ ...SINGLE, criteria: 'Adults' }), true);
   assert.equal(await afterEdit({ agreement: { mode: 'single', unsureIsConflict: false } }), false);
+  assert.equal(await afterEdit(SINGLE), true); // as published, whatever an abandoned draft said
 });
 
 test('a project’s first profile follows another screening only once it says what Maybes do', async () => {
   const review = await Review.create(daemon);
   const post = (path: string, request: object) => posted(review.admin, `${review.path}/${path}`, request);
   const { id: profileId } = await post('profiles', { name: 'Full text', definition: SINGLE });
+  await post(`profiles/${profileId}/publications`, { baseVersion: 1 });
   const { profile: abstracts } = await Screening.add(review, SINGLE);
   const stage = { body: { name: 'Full text', profileId } };
   const { detail } = await review.admin.refused('Refused', 'POST', `${review.path}/stages`, stage);
   assert.match(detail, /Maybes alone include a study/);
 
   const definition = { agreement: { mode: 'single', unsureIsConflict: true } };
-  await post(`profiles/${profileId}/draft`, { baseVersion: 1, definition });
+  await post(`profiles/${profileId}/draft`, { baseVersion: 2, definition });
+  await review.admin.refused('Refused', 'POST', `${review.path}/stages`, stage);
+  await post(`profiles/${profileId}/publications`, { baseVersion: 3 });
+  await idle(review);
   assert.equal(await requirementOf(review, { profileId }), abstracts);
 });

@@ -27,7 +27,7 @@ static const struct {
     {&evd_command_request_review, 3, 19, "{'generation':$generation,'candidate':'A'}"},
     {&evd_command_save_reconciliation, 3, 18, SAVE},
     {&evd_command_complete_reconciliation, 3, 27, SAVE},
-    {&evd_command_get_gold, 1, 7, NULL},
+    {&evd_command_get_gold, 1, 8, NULL},
     {&evd_command_raise_query, 1, 15, "{'revision':$revision,'message':'Why?'}"},
     {&evd_command_list_queries, 3, 8, NULL},
     {&evd_command_claim_query, 3, 13, "{}"},

@@ -71,9 +71,12 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
 static void edit_derive(struct evd_call *call) {
     const struct evd_edit_profile_request *request = call->request;
     struct evd_profile *profile = EVD_CHANGE(call, profile, call->state);
-    const struct evd_agreement *before = profile->draft != NULL ? profile->draft->agreement : profile->agreement;
+    /* Responses omit a false rule, so a caller that sends back the published definition must not get the draft's. */
+    const bool is_published = profile->published_seq > 0;
+    const struct evd_agreement *before = is_published ? profile->agreement : profile->draft->agreement;
     profile->draft = evd_profile_with_maybe_rule(request->definition, before->unsure_is_conflict, evd_call_arena(call));
-    profile->is_taken_as_first &= !evd_profile_states_maybe_rule(request->definition);
+    const bool awaits_publication = is_published && profile->draft->agreement->unsure_is_conflict;
+    if (evd_profile_states_maybe_rule(request->definition) && !awaits_publication) profile->is_taken_as_first = false;
     EVD_REPLACE_RECORD(call, profile, profile);
     evd_receipt_of_record(call, &profile->base);
 }

@@ -149,7 +149,8 @@ static struct evd_outcome branching_refusal(const struct settings_change *change
 
 /* A new version would make the `profileVersion` that the caller holds stale, so the caller publishes it. */
 static struct evd_outcome refuse_assumed_maybe_rule(const struct settings_change *change) {
-    if (change->profile == NULL || !change->profile->is_taken_as_first || change->required == NULL ||
+    if (change->profile == NULL || !change->profile->is_taken_as_first ||
+        change->profile->agreement->unsure_is_conflict || change->required == NULL ||
         evd_workflow_uses_profile(change->workflow, change->settings.profile))
         return evd_ok();
     struct evd_outcome refusal = evd_refused(

@@ -45,9 +45,11 @@ bool evd_workflow_uses_profile(const struct evd_workflow *workflow, evd_uuid pro
     return false;
 }
 
-static bool is_required(const struct evd_workflow *workflow, evd_uuid profile) {
+static bool precedes_screening(const struct evd_workflow *workflow, evd_uuid profile) {
     for (size_t i = 0; i < workflow->count; i++)
-        if (evd_uuid_equal(workflow->stages[i].settings->requires_include, profile)) return true;
+        if (evd_uuid_equal(workflow->stages[i].settings->requires_include, profile) &&
+            !evd_uuid_is_nil(workflow->stages[i].settings->profile))
+            return true;
     return false;
 }
 
@@ -68,7 +70,7 @@ static bool find_shared_requirement(const struct evd_workflow *workflow, evd_uui
 bool evd_new_stage_requirement(const struct evd_workflow *workflow, evd_uuid profile, evd_uuid *ret_required) {
     if (evd_workflow_uses_profile(workflow, profile)) return find_shared_requirement(workflow, profile, ret_required);
     struct evd_screening_sequence order = {0};
-    const bool is_new_step = evd_uuid_is_nil(profile) || !is_required(workflow, profile);
+    const bool is_new_step = evd_uuid_is_nil(profile) || !precedes_screening(workflow, profile);
     if (is_new_step && !evd_screening_sequence_init(&order, workflow, evd_uuid_nil(), evd_uuid_nil())) return false;
     *ret_required = evd_screening_sequence_last(&order);
     return true;

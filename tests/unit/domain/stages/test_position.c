@@ -171,8 +171,9 @@ START_TEST(a_new_step_follows_the_last_screening) {
         const char *stages;
         char profile, required;
     } cases[] = {{"", 'A', '-'},       {"--f-", 'A', '-'},   {"-A--", 'B', 'A'},      {CHAIN, '-', 'B'},
-                 {CHAIN, 'C', 'B'},    {CHAIN, 'A', '-'},    {"-A-- B-f-", 'B', '-'}, {TWO_WAYS, '-', '?'},
-                 {TWO_WAYS, 'D', '?'}, {TWO_WAYS, 'C', '-'}, {CHAIN, 'B', 'A'},       {TWO_WAYS, 'B', '?'}};
+                 {CHAIN, 'C', 'B'},    {CHAIN, 'A', '-'},    {"-A-- B-f-", 'B', 'A'}, {"AB--", 'A', '-'},
+                 {TWO_WAYS, '-', '?'}, {TWO_WAYS, 'D', '?'}, {TWO_WAYS, 'C', '-'},    {CHAIN, 'B', 'A'},
+                 {TWO_WAYS, 'B', '?'}};
     struct evd_arena arena;
     evd_arena_init(&arena, EVD_MIB);
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
