@@ -82,7 +82,12 @@ story('an import asks how the search was run, and an amendment gets its reason',
   const review = await Review.ready(daemon, 1);
   const agreement = { mode: 'dual' } as const;
   const screening = await Screening.add(review, { agreement, criteria: 'Adults' });
-  await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements: { comparator: 'Placebo' } }));
+  await body(
+    review.admin.post(`${review.path}/protocol`, {
+      baseVersion: 0,
+      statements: { population: 'Adults', comparator: 'Placebo' },
+    }),
+  );
   await body(screening.decide(await review.member('reviewer'), review.studies[0]!, 'include'));
   await markProtocol(review);
   await republishProfile(review, screening.profile, { agreement, criteria: 'Adults\nIn English' });
