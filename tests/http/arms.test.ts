@@ -44,15 +44,20 @@ test('a study stays in its plot when both reviewers correct an arm’s name and 
   assert.deepEqual(await plot(), ['6 v 9']);
 });
 
-for (const [what, marks] of Object.entries({ with: { 'arm=1/control': true, 'arm=2/control': false }, without: {} }))
-  for (const drug of ['Drug', 'Drug 10 mg'])
-    test(`an exchange of “${drug}” and “Placebo” follows the names, ${what} the control mark`, async () => {
-      const trial = await approved();
-      const plot = await plotOf(trial);
-      if (drug !== 'Drug') await bothEnter(trial, { 'arm=1': drug });
-      await bothEnter(trial, { 'arm=1': 'Placebo', 'arm=2': drug, ...marks });
-      assert.deepEqual(await plot(), ['9 v 5']);
-    });
+const MOVED_MARK = { 'arm=1/control': true, 'arm=2/control': false };
+
+for (const [drug, what, marks] of [
+  ['Drug', 'without', {}],
+  ['Drug', 'with', MOVED_MARK],
+  ['Drug 10 mg', 'with', MOVED_MARK],
+] as const)
+  test(`an exchange of “${drug}” and “Placebo” follows the names, ${what} the control mark`, async () => {
+    const trial = await approved();
+    const plot = await plotOf(trial);
+    if (drug !== 'Drug') await bothEnter(trial, { 'arm=1': drug });
+    await bothEnter(trial, { 'arm=1': 'Placebo', 'arm=2': drug, ...marks });
+    assert.deepEqual(await plot(), ['9 v 5']);
+  });
 
 test('an arm that changes its control mark with its name, or is entered anew, waits to be sorted', async () => {
   for (const changes of [

@@ -143,11 +143,10 @@ static const struct evd_gold_instance *holder_of_name(const struct succession *s
 }
 
 /*
- * Have two arms exchanged the names that they were sorted by? Both then keep their earlier names, so that a study's
+ * Have two arms exchanged their names? Both then keep their earlier names, so that a study's
  * exception for a name stays with its arm (synthesis/domain/identity/arms.h).
  */
-static bool is_first_exchange(const struct succession *succession, size_t at, const struct evd_gold_instance *holder) {
-    if (holder->arm_labels.count > 0 || succession->ancestors[at]->arm_labels.count > 0) return false;
+static bool is_exchange(const struct succession *succession, size_t at, const struct evd_gold_instance *holder) {
     for (size_t i = 0; i < succession->next->count; i++)
         if (succession->ancestors[i] == holder)
             return evd_uuid_equal(succession->next->facts[i].arm_name_key, facts_before(succession, at)->arm_name_key);
@@ -158,7 +157,7 @@ static bool is_first_exchange(const struct succession *succession, size_t at, co
 static bool keeps_treatment(const struct succession *succession, size_t at, const struct evd_gold_instance *holder) {
     const struct evd_instance_facts *facts = &succession->next->facts[at], *was = facts_before(succession, at);
     if (facts->is_old) return evd_old_arms_are_alike(facts, was);
-    return facts->is_control == was->is_control && (holder == NULL || is_first_exchange(succession, at, holder));
+    return facts->is_control == was->is_control && (holder == NULL || is_exchange(succession, at, holder));
 }
 
 /* An arm's earlier names lead to its intervention. One that has become another arm gets those of its new name. */
