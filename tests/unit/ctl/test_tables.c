@@ -219,7 +219,7 @@ static const struct {
                       "stage change claim batch session history draft task query "
                       "prisma overview checks agreement analysis synthesis grade version update changes export "
                       "bulk-update adoption operation fence backup restore access recovery upgrade "
-                      "verify integrity audit feed store indexes lock homes key token"},
+                      "verify integrity audit feed store indexes lock homes call key token"},
     {"evidencectl fo", "form"},
     {"evidencectl form _", "create publish list show edit diff preview rename delete"},
     {"evidencectl form pu", "publish"},

@@ -3,7 +3,7 @@ import type { Schemas } from '../types.js';
 
 export type AnswerChange = Schemas['AnswerChangeInput'];
 export type AnswerMarks = Schemas['AnswerMarks'];
-export type AnswerMarksInput = Schemas['AnswerMarksInput'];
+export type AnswerMarksInput = NonNullable<Schemas['AnswerMarksInputOrNull']>;
 export type AnswerPlace = Schemas['AnswerPlaceInput'];
 export type AnswerValue = Schemas['AnswerValue'];
 export type AnswerView = Schemas['AnswerView'];
