@@ -432,7 +432,13 @@ test('agreement compares what a load left open with a colleague who stayed on an
 test('what a load left open passes to the reconciler when the reviewers leave', async () => {
   const { review, ada, ben, study } = await askedPair();
   await operate(review, `members/${ada.id}/release`, {});
-  await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: ['reconciler'] }));
+  await body(
+    review.admin.post(`${review.path}/members`, {
+      investigatorId: ada.id,
+      roles: ['reconciler'],
+      base: { version: 2 },
+    }),
+  );
   assert.match(await moveIn(review, ada, 'studyId,funded', `${study},yes`), /left to the study's other reviewers/);
   await operate(review, `members/${ben.id}/release`, {});
   assert.equal(await checksListAdditions(review), true);

@@ -429,7 +429,7 @@ test('numbers are compared with their quotes, and left-out results are findings,
   const quotes = [{ sha256: 'a'.repeat(64), page: 1, text: 'Three of 138 died' }];
   for (const [at, study] of review.studies.slice(0, 21).entries()) {
     const arms = [
-      { arm: 'Drug', control: false, n: 138, deaths: at === 0 ? 183 : 3 },
+      { arm: 'Drug', control: false, ...(at > 0 && { n: 138 }), deaths: at === 0 ? 83 : 3 },
       { arm: 'Placebo', control: true, n: 138, deaths: 3 },
     ];
     const answers = flatten({ blinding: 'a', overall: 'a', arm: { instances: arms } }).map((answer) => ({
@@ -453,7 +453,7 @@ test('numbers are compared with their quotes, and left-out results are findings,
       'leftOut 1 1',
     ],
   );
-  assert.equal(findings[0]!.detail, 'Deaths, Drug: 183 is not in “Three of 138 died”');
+  assert.equal(findings[0]!.detail, 'Deaths, Drug: 83 is not in “Three of 138 died”');
   assert.equal(cells(await exported(review, 'left-out.csv'), 'reason').length, 110);
   for (const name of ['effects', 'left-out', 'risk-of-bias', 'results-codebook'])
     assert.match(await exported(review, `${name}.xlsx`), /^PK/);

@@ -7,7 +7,7 @@ import { NO_TIME, ROW_NAME } from './outcome-table';
 export type Question = Schemas['Question'] & { presentNames?: Schemas['PresentName'][] };
 export type Value = Schemas['AnswerValue'];
 export type Path = Schemas['PathStep'][];
-export type Marks = Schemas['AnswerMarksInput'];
+export type Marks = NonNullable<Schemas['AnswerMarksInputOrNull']>;
 export type Answer = Place & { value: Value; notes?: string | null; quotes?: Quote[] | null; marks?: Marks | null };
 /** An edit without a value withdraws the answer. */
 export type Edit = Omit<Answer, 'value'> & { value?: Value };

@@ -86,7 +86,7 @@ export class ComparedArms {
       row.values.flatMap(({ candidate, value }) => {
         const referred = (references.get(pathKey(row))?.[0]?.values ?? [])
           .filter((reference) => reference.candidate === candidate)
-          .flatMap((reference) => reference.value);
+          .flatMap((reference) => [reference.value].flat().map(String));
         return [...(row.path ?? []).map(({ element }) => element), ...referred].map((id) => ({
           owner: String(id) + candidate,
           result: `${row.question} ${Number(value)}`,
