@@ -97,6 +97,8 @@ static enum evd_ctl_exit address(struct evd_ctl *ctl, const struct evd_ctl_path_
     for (const struct argument *argument = arguments->items; argument < arguments->items + arguments->count; argument++)
         if (!argument->is_used)
             evd_ctl_query(&target, evd_text_copy(&ctl->arena, argument->name).bytes, argument->value);
+    const char *encoding = evd_ctl_value(ctl, EVD_CTL_OPTION_ENCODING); /* which a refusal advises */
+    if (encoding != NULL) evd_ctl_query(&target, "encoding", evd_text_from(encoding));
     call->path = evd_text_copy(&ctl->arena, evd_buffer_text(&target)).bytes;
     return status;
 }
@@ -165,7 +167,7 @@ const struct evd_ctl_verb evd_ctl_verb_call = {
     .name = "call",
     .operands = "[OPERATION [NAME=VALUE...] [@FILE]]",
     .most = EVD_CTL_OPERANDS,
-    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(OUTPUT),
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(OUTPUT) | EVD_CTL_TAKES(ENCODING),
     .summary = "Call any operation of the API reference, and print its response. Without one, list them all.",
     .details = "NAME=VALUE fills a part of the path, the header If-Match or Lock-Token, or else the query. @FILE is "
                "the body, and @- standard input. A long operation is awaited. A list gives one page.",

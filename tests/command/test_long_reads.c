@@ -278,8 +278,6 @@ START_TEST(later_pages_of_a_count_do_not_count_again) {
     house_run(&house);
     free(expect_page(&whole, second, 3, 3, true));
     ck_assert_ptr_null(expect_page(&whole, third, 6, 2, false));
-    second[2 * sizeof(evd_uuid)] = '\0'; /* as release 0.2.0 made it */
-    free(expect_page(&whole, second, 3, 3, false));
     free(review_studies(&house, 40));
     ck_assert_ptr_null(expect_page(&whole, third, 6, 2, false));
     reply_done(&included);

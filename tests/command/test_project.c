@@ -171,7 +171,12 @@ START_TEST(roles_hold_from_the_next_command_on) {
     is_refused(by(person(20), &evd_command_create_stage, in_project(), "{\"name\":\"S\"}"), EVD_REASON_PERMISSION);
     is(set_member(house.admin, 20, ""), EVD_OK);
     is(by(person(20), &evd_command_get_project, in_project(), NULL), EVD_NOT_FOUND);
-    is(set_member(house.admin, 20, "\"reconciler\""), EVD_OK); /* and may come back */
+    is(set_member(house.admin, 20, "\"reconciler\""), EVD_STALE_BASE);
+    char id[EVD_UUID_TEXT_BYTES + 1], back[160];
+    evd_uuid_format(person(20), id);
+    (void)snprintf(back, sizeof back, "{\"investigatorId\":\"%s\",\"roles\":[\"reconciler\"],\"base\":{\"version\":2}}",
+                   id);
+    is(by_admin(&evd_command_set_member, back), EVD_OK);
     is(by(person(20), &evd_command_list_members, in_project(), NULL), EVD_OK);
     is_refused(by(person(2), &evd_command_list_members, in_project(), NULL), EVD_REASON_PERMISSION);
     end();

@@ -26,14 +26,19 @@ static evd_uuid create(unsigned who, const char *name) {
     return id;
 }
 
-static void set_roles(evd_uuid project, unsigned by, unsigned who, const char *roles) {
+/* `base` is JSON. */
+static void set_roles_from(evd_uuid project, unsigned by, unsigned who, const char *roles, const char *base) {
     char id[EVD_UUID_TEXT_BYTES + 1];
     struct evd_ids ids = {.project = project};
     evd_uuid_format(person(who), id);
-    char *body = json_of("{'investigatorId':'%s','roles':[%s]}", id, roles);
+    char *body = json_of("{'investigatorId':'%s','roles':[%s],'base':%s}", id, roles, base);
     struct reply reply = ask_ok(&house, &evd_command_set_member, ids, person(by), command_id(next_id++), body);
     reply_done(&reply);
     free(body);
+}
+
+static void set_roles(evd_uuid project, unsigned by, unsigned who, const char *roles) {
+    set_roles_from(project, by, who, roles, "null");
 }
 
 static struct reply list(unsigned who, bool is_operator) {
@@ -93,7 +98,7 @@ START_TEST(who_loses_all_roles_finds_the_project_no_more_and_again_when_they_com
     finds(2, "");
     set_roles(project, 1, 2, "");
     finds(2, "");
-    set_roles(project, 1, 2, "'observer'");
+    set_roles_from(project, 1, 2, "'observer'", "{'version':4}");
     finds(2, "Alpha:observer");
     end();
 }

@@ -85,7 +85,7 @@ START_TEST(it_stops_when_the_member_returns) {
     wait_at_a_bulk_lock();
     evd_uuid_format(person(2), id);
     json_object_set_new(run.seen, "person", json_string(id));
-    MUST(&evd_command_set_member, "{'investigatorId':$person,'roles':['reviewer']}");
+    MUST(&evd_command_set_member, "{'investigatorId':$person,'roles':['reviewer'],'base':{'version':2}}");
     restart_and_expect(1);
 }
 END_TEST

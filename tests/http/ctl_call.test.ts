@@ -45,6 +45,7 @@ test('it sends JSON and files, awaits an operation, and saves a download', async
 
   const file = 'title,year\nAspirin after stroke,2001\nIron in pregnancy,2010\n';
   const imported = JSON.parse(run(['CreateImport', 'source=Embase & more', '@-'], file).stdout);
+  assert.match(run(['CreateImport', '--encoding', 'Klingon', '@-'], file, 3).stderr, /encoding/);
   assert.equal(imported.status, 'succeeded');
   assert.equal(call(['GetImportSource', `operation=${imported.id}`]).source, 'Embase & more');
   const { items } = call(['ListStudies', 'limit=1']);

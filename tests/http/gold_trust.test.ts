@@ -108,8 +108,10 @@ test('gold says whether it can be trusted, now and as of any earlier time', asyn
       .sort(),
     await made.states(),
   );
-  for (const [at, state] of expected.entries())
-    assert.equal((await body(review.admin.get(`${made.task(at)}/gold`))).state, state);
+  for (const [at, wanted] of expected.entries()) {
+    const { state, withdrawn } = await body(review.admin.get(`${made.task(at)}/gold`));
+    assert.deepEqual([state, withdrawn], at === 2 ? [undefined, true] : [wanted, undefined]);
+  }
   const listed = async (query: string) =>
     (await read(review, `/studies?details=true${query}`)).items
       .map(

@@ -18,6 +18,7 @@ export class AnswerSource {
     this.#prerequisites = prerequisites.map((answer) => ({
       ...answer,
       quotes: undefined,
+      marks: (answer.marks ?? undefined) as Shown['marks'], // the daemon gives no null members
       isChanged: false,
       saved: null,
     }));
