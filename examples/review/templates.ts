@@ -2,13 +2,15 @@
 import templates from '../../src/commands/project/templates.json';
 import catalogue from '../../src/domain/appraisal_tools/tools.json';
 import { toolQuestions, type ShippedTool } from '../../web/src/rules/appraisal';
-import type { QuestionInput, Templates } from '../../web/src/rules/templates';
+import type { Templates } from '../../web/src/rules/templates';
 
 const { items, reviewKinds, exclusionReasons } = templates as Templates;
 const tools = catalogue.tools as ShippedTool[];
 const toolOf = (toolId: string) => tools.find(({ id }) => id === toolId)!;
 
-const armSizeOf = (unit: string): QuestionInput => ({
+type Question = Templates['items'][number]['questions'][number];
+
+const armSizeOf = (unit: string): Question => ({
   id: `${unit}.n`,
   label: 'n',
   help: 'Goes into each result of this arm that has no n of its own.',
@@ -17,7 +19,7 @@ const armSizeOf = (unit: string): QuestionInput => ({
   unit,
   measures: 'armSize',
 });
-const withArmSizes = (questions: QuestionInput[]) =>
+const withArmSizes = (questions: Question[]) =>
   questions.flatMap((each) => (each.kind === 'unit' && each.measures === 'arm' ? [each, armSizeOf(each.id)] : each));
 
 export const SERVED: Templates = {
