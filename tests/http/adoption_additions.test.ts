@@ -9,6 +9,7 @@ import { by, cellsOf, Charted, CHARTED, options } from './support/counts.js';
 import { Daemon } from './support/daemon.js';
 import { approve, choose, reconcile, start, taskPath } from './support/gold.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
+import { setRolesOnPurpose } from './support/members.js';
 import { operate } from './support/merging.js';
 import { QUESTIONS } from './support/outcome-form.js';
 import { posted, read, republish, settled } from './support/publishing.js';
@@ -432,13 +433,7 @@ test('agreement compares what a load left open with a colleague who stayed on an
 test('what a load left open passes to the reconciler when the reviewers leave', async () => {
   const { review, ada, ben, study } = await askedPair();
   await operate(review, `members/${ada.id}/release`, {});
-  await body(
-    review.admin.post(`${review.path}/members`, {
-      investigatorId: ada.id,
-      roles: ['reconciler'],
-      base: { version: 2 },
-    }),
-  );
+  await setRolesOnPurpose(review, ada.id, ['reconciler']);
   assert.match(await moveIn(review, ada, 'studyId,funded', `${study},yes`), /left to the study's other reviewers/);
   await operate(review, `members/${ben.id}/release`, {});
   assert.equal(await checksListAdditions(review), true);

@@ -10,6 +10,7 @@ import { newKey, type Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { dryRuns, dryRunsSent, withPreviewOrDryRun, type Scene } from './support/dry_runs.js';
 import { choose, reconcile, taskPath } from './support/gold.js';
+import { setRolesOnPurpose } from './support/members.js';
 import { operate } from './support/merging.js';
 import { read, republish } from './support/publishing.js';
 import { generator } from './support/random.js';
@@ -188,8 +189,8 @@ async function twin(daemon: Daemon, seed: number, isFirst: boolean) {
     imported,
     updated,
   };
-  const setRoles = (roles: Schemas['Role'][], person = viewer) =>
-    body(admin.post(`${path}/members`, { investigatorId: person.id, roles }));
+  const setRoles = (roles: Schemas['Role'][]) =>
+    body(admin.post(`${path}/members`, { investigatorId: viewer.id, roles }));
   return {
     async views(roles: Schemas['Role'][]) {
       await setRoles(roles);
@@ -209,7 +210,7 @@ async function twin(daemon: Daemon, seed: number, isFirst: boolean) {
     },
     async ownDryRuns(roles: Schemas['Role'][]) {
       await setRoles(roles);
-      await setRoles(['reviewer'], ben); // a load takes only the work of members
+      await setRolesOnPurpose(review, ben.id, ['reviewer']); // a load takes only the work of members
       return dryRuns(scene, viewer);
     },
     leadsDryRuns: () => dryRuns(scene, admin, viewer),
