@@ -13,7 +13,7 @@ const QUESTION = 'Which of these looks right?';
 const DVORAK = 'Dvo\xf8\xe1k';
 const SHEET = `Study,Outcome,logOR,SE\n${DVORAK} 2019,Pain,0.2,0.1\nLund 2020,Pain,0.4,0.3\n`;
 
-const fileOf = (name: string, text: string, encoding: BufferEncoding = 'latin1') => ({
+const fileOf = (name: string, text: string, encoding: 'latin1' | 'utf8' = 'latin1') => ({
   name,
   mimeType: 'text/csv',
   buffer: Buffer.from(text, encoding),

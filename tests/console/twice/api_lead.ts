@@ -33,7 +33,7 @@ export function apiLead(untidy: Untidy, model: Untidy): Lead {
   return {
     async createReview() {
       await body(lead.ask('PUT', '/v1/me', { body: { name: 'Ada' } }));
-      const project = { name: TITLE, roles: ['admin', 'reviewer'], kind: 'intervention' };
+      const project = { name: TITLE, roles: ['admin', 'reviewer'], kind: 'intervention', subjects: 'people' };
       const { id } = await body(lead.post('/v1/projects', project));
       await untidy.begin(id);
       await addScreening('Title and abstract');

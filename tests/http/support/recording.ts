@@ -12,6 +12,7 @@ export type Results = Record<string, unknown[]>;
 export const RECORD_AGAIN = 'To record it, see tests/fixtures/releases/README.md.';
 
 let current: Recording | undefined;
+const makeCurrent = (recording: Recording) => (current = recording);
 
 /** The environment that gives this build's programs the clock of the recording. Empty unless one is replayed. */
 export const recordedClock: Record<string, string> = {};
@@ -48,7 +49,7 @@ export class Recording {
     this.results = results ?? {};
     this.isReplay = results !== undefined;
     this.#unseed = seedRandomValues(seed);
-    current = this;
+    makeCurrent(this);
   }
 
   end(): void {

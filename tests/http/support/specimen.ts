@@ -16,11 +16,14 @@ const isRequired = (schema: Schema, name: string) => ((schema['required'] ?? [])
 const isNullable = (schema: Schema) => listOf(schema['type']).includes('null');
 const typeOf = (schema: Schema) => listOf(schema['type']).find(one => one !== 'null');
 
+const isStamp = (schema: Schema) => schema['pattern'] === '^[0-9]{1,20}$';
+
 /** One that fits. `bare`: without what may be left out. */
 export function specimen(given: Schema, bare = false): Json {
   const schema = whole(given);
   if (schema['oneOf'] !== undefined) return 'x';
   if (schema['enum'] !== undefined) return (schema['enum'] as Json[])[0];
+  if (isStamp(schema)) return '1';
   switch (typeOf(schema)) {
     case 'object': return Object.fromEntries(propertiesOf(schema).filter(([name]) => !bare || isRequired(schema, name)).map(([name, child]) => [name, specimen(child, bare)]));
     case 'array': return bare ? [] : [specimen(schema['items'] as Schema)];
@@ -63,6 +66,7 @@ function beyond(schema: Schema): [string, Json][] {
 function wrongTexts(schema: Schema): [string, Json][] {
   if (schema['format'] === 'uuid') return [['no id', 'x'], ['an id with a letter too many', `${randomUUID()}0`]];
   if (schema['format'] === 'date-time') return [['no time', 'x'], ['no zone', '2026-03-01T09:30:00.000']];
+  if (isStamp(schema)) return [['no stamp', 'x']];
   if (schema['enum'] !== undefined) return [['no name', 'nonesuch']];
   const most = schema['x-max-bytes'] as number;
   return [['too many bytes', 'ü'.repeat(most / 2 + 1)]];

@@ -153,6 +153,12 @@ export async function upgradeOf(daemon: Daemon): Promise<Schemas['UpgradeView']>
   return json;
 }
 
+/** A release's table of answers as this build gives it, in a review without retractions. Each record is one line. */
+export function withRetractedColumn(csv: string): string {
+  let line = 0;
+  return csv.replaceAll('\r\n', () => (line++ === 0 ? ',study/retracted\r\n' : ',false\r\n'));
+}
+
 /** Objects may have gained members. Everything else must be equal. */
 export function assertContains(actual: any, expected: any, where: string): void {
   if (expected === null || typeof expected !== 'object')

@@ -15,6 +15,7 @@ import {
   testUpgrade,
   upgrade,
   verified,
+  withRetractedColumn,
 } from '../support/upgrade.js';
 
 testUpgrade(
@@ -64,7 +65,9 @@ testUpgrade(
       assert.deepEqual([draft.status, copy.status], [200, 200]);
       return { ...bodies, draft: draft.json.content, copy: copy.json };
     };
-    const before = await readAll();
+    const before: Record<string, unknown> = await readAll();
+    const table = '/forms/{form}/exports/answers.csv';
+    before[table] = withRetractedColumn(before[table] as string);
 
     await upgrade(daemon);
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { archive } from '../support/archive.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { testUpgrade, upgrade } from '../support/upgrade.js';
+import { testUpgrade, upgrade, withRetractedColumn } from '../support/upgrade.js';
 
 testUpgrade('an as-of export repeats an export of a release', { timeout: 120_000 }, async ({ daemon }) => {
   const review = await Review.ready(daemon, 2),
@@ -14,6 +14,6 @@ testUpgrade('an as-of export repeats an export of a release', { timeout: 120_000
   const earlier = await review.admin.get(path);
   await body(person.post(`${review.session()}/complete`, review.body({ participants: 7 }, { baseVersion: versionId })));
   await upgrade(daemon);
-  assert.equal((await review.admin.get(`${path}?asOf=${stamp}`)).text, earlier.text);
+  assert.equal((await review.admin.get(`${path}?asOf=${stamp}`)).text, withRetractedColumn(earlier.text));
   assert.deepEqual((await archive(review)).cells('answers.csv', 'participants'), ['7']);
 });

@@ -163,6 +163,9 @@ function withoutNumbersNeeded({ rows, footnotes }: Schemas['GradeTableView']) {
 function withoutWords(responses: object): object {
   return JSON.parse(JSON.stringify(responses), (name, value) => {
     if (['methods', 'forestSvg', 'statement'].includes(name)) return undefined;
+    // Releases inferred these from when work began.
+    if (['analysesEnteredLate', 'modelChosenLate', 'undoneSettings', 'questionIsBinding'].includes(name))
+      return undefined;
     if (name === 'cautions' && typeof value === 'string') return value.replace('the total is', 'the estimate is');
     if (name === 'counts' && value?.sentence)
       return { ...value, sentence: value.sentence.match(/\d+/g), note: value.note?.match(/\d+/g) };
