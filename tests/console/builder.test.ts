@@ -155,7 +155,7 @@ async function tryTemplate() {
     buffer: Buffer.from(JSON.stringify(DICHOTOMOUS.definition)),
   });
   await click(page, 'Create the form');
-  await page.getByRole('button', { name: '5. Participants with the event' }).click();
+  await page.getByRole('button', { name: '6. Participants with the event' }).click();
   assert.equal(await page.getByLabel('This question measures').inputValue(), 'events');
   await textbox(page, 'Add an arm').fill('Aspirin');
   await textbox(page, 'Add an outcome').pressSequentially('Stroke\n');

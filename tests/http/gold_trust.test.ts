@@ -129,7 +129,7 @@ test('gold says whether it can be trusted, now and as of any earlier time', asyn
     /reviewers? \(6 studies\).*no final answers yet \(n = 1\)/s,
   );
   for (const name of ['answers.csv', 'answers-long.csv', 'series.csv'])
-    assert.match(await made.file(name), /^[^\r]*,gold\/state\r/);
+    assert.match(await made.file(name), /^[^\r]*,gold\/state,study\/retracted\r/);
 
   assert.deepEqual(
     (await read(review, `/forms/${review.form}/tasks`)).items.map((task: { title: string }) => task.title).sort(),
