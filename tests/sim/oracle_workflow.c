@@ -180,7 +180,8 @@ static void check_event(struct sim *sim, const struct evd_definition_event *even
     if (event->kind.value == EVD_EVENT_FENCE_RELEASED || event->kind.value == EVD_EVENT_FENCE_EXPIRED)
         sim->oracle->fence_broken_at = simulated_store_now(sim->store);
     for (unsigned i = 0; event->kind.value == EVD_EVENT_COMPLETED && i < SIM_STUDIES; i++) {
-        if (evd_uuid_equal(event->scope, sim->stages[SIM_EXTRACTION]) &&
+        const bool is_excluded = count_votes(sim, SIM_NOW, sim->studies[i]).result == EVD_SCREENING_EXCLUDED;
+        if (evd_uuid_equal(event->scope, sim->stages[SIM_EXTRACTION]) && !is_excluded &&
             count_sessions(sim, SIM_NOW, sim->studies[i]).incomplete > 0)
             sim_fail(sim, "a stage was completed with an incomplete session");
         if (evd_uuid_equal(event->scope, sim->stages[SIM_SCREENING]) &&

@@ -129,6 +129,9 @@ bool chain_try(struct chain *chain, const struct evd_command *command, unsigned 
 /** The same, and it must succeed. The response is borrowed until the next request. */
 json_t *chain_must(struct chain *chain, const struct evd_command *command, unsigned who, char *body);
 
+/** `roles` is the content of a JSON list. A former member is brought back on the base that the refusal names. */
+void chain_set_roles(struct chain *chain, unsigned by, unsigned who, const char *roles);
+
 /** The id as JSON, `null` when nil. Valid for this step. */
 const char *chain_json_id(struct chain *chain, evd_uuid id);
 

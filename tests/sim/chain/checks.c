@@ -35,8 +35,8 @@ static study_set studies_in_results(struct chain *chain) {
 static long studies_in_methods(struct chain *chain) {
     struct streamed file = download(chain, &evd_command_export_methods);
     long count = 0;
-    for (const char *at = strstr(file.bytes, "was filled in for each study"); at != NULL && *at != '.'; at++)
-        if (*at == '=') count += strtol(at + 1, NULL, 10);
+    for (const char *at = strstr(file.bytes, "Data were extracted"); at != NULL && *at != '.'; at++)
+        if (*at == '(') count += strtol(at + 1, NULL, 10);
     streamed_done(&file);
     return count;
 }

@@ -122,7 +122,7 @@ static void take_late_step(struct round *round) {
 }
 
 static long count_independent(struct chain *chain) {
-    static const char words[] = "The reviewers worked independently (n = ";
+    static const char words[] = "The reviewers worked independently (";
     struct streamed file = chain_download(chain, chain_request(chain, &evd_command_export_methods, ADMIN, NULL), NULL);
     const char *found = strstr(evd_text_print(&chain->arena, "%.*s", (int)file.size_bytes, file.bytes).bytes, words);
     streamed_done(&file);

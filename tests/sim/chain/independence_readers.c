@@ -69,8 +69,8 @@ static const char *paragraph_of(struct chain *chain, const char *methods, const 
 
 /* The count that follows `words`. A sentence about no study must be absent. */
 static void expect_sentence(struct chain *chain, const char *paragraph, const char *words, study_set studies) {
-    const char *found = strstr(paragraph, evd_text_print(&chain->arena, "%s (n = ", words).bytes);
-    long count = found == NULL ? 0 : strtol(found + strlen(words) + strlen(" (n = "), NULL, 10);
+    const char *found = strstr(paragraph, evd_text_print(&chain->arena, "%s (", words).bytes);
+    long count = found == NULL ? 0 : strtol(strpbrk(found + strlen(words), "0123456789"), NULL, 10);
     CHAIN_EXPECT(chain, count == __builtin_popcount(studies) && (found != NULL) == (studies != 0),
                  "“%s” should count the studies %#x in: %s", words, studies, paragraph);
 }
@@ -151,5 +151,5 @@ void independence_check_methods(struct independence *model, const struct expecte
     streamed_done(&file);
     check_screening(model, expected, ABSTRACTS, paragraph_of(chain, methods, "Titles and abstracts were screened"));
     check_screening(model, expected, FULL_TEXT, paragraph_of(chain, methods, "Full texts were assessed"));
-    check_form(model, expected, paragraph_of(chain, methods, "The form “"));
+    check_form(model, expected, methods); /* no other paragraph has its sentences */
 }

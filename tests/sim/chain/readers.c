@@ -155,8 +155,7 @@ static void check_readiness(struct chain *chain, const struct expected *expected
 
 static void check_stages(struct chain *chain, const struct expected *expected) {
     unsigned probe = FIRST_PROBE + chain->step;
-    chain_must(chain, &evd_command_set_member, OBSERVER,
-               json_of("{'investigatorId':%s,'roles':['reviewer']}", chain_json_id(chain, person(probe))));
+    chain_set_roles(chain, OBSERVER, probe, "'reviewer'");
     for (unsigned at = 0; at < STAGES; at++) {
         const struct expected_stage *stage = &expected->stages[at];
         chain_select(chain, at, 0);
@@ -224,8 +223,9 @@ static void check_lists(struct chain *chain, const struct expected *expected) {
             claimed |= expected->stages[at].claimed[who];
         const json_t *work = json_object_get(chain_must(chain, &evd_command_list_work, who, NULL), "items");
         expect_set(chain, "the work list", studies_in(chain, work, "studyId", NULL),
-                   expected->in_form & (expected->incomplete[who] | expected->discounted[who] | expected->drafted[who] |
-                                        expected->owed[who] | with_conflict_copy(chain, work, who)));
+                   expected->in_form &
+                       (expected->incomplete[who] | expected->discounted[who] | expected->drafted[who] |
+                        (expected->owed[who] & expected->in_results) | with_conflict_copy(chain, work, who)));
         expect_set(chain, "the claims in the work list",
                    studies_in(chain, json_object_get(chain->last.body, "claims"), "studyId", NULL), claimed);
         if (who == chain->first_reviewer + chain->step % chain->team) check_study_list(chain, expected, who);

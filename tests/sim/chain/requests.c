@@ -104,6 +104,15 @@ json_t *chain_must(struct chain *chain, const struct evd_command *command, unsig
     return chain->last.body;
 }
 
+void chain_set_roles(struct chain *chain, unsigned by, unsigned who, const char *roles) {
+    const char *id = chain_json_id(chain, person(who));
+    if (chain_try(chain, &evd_command_set_member, by, json_of("{'investigatorId':%s,'roles':[%s]}", id, roles))) return;
+    CHAIN_EXPECT(chain, chain->last.code == EVD_STALE_BASE, "SetMember: %s", json_dumps(chain->last.body, 0));
+    const json_int_t version = json_integer_value(json_object_get(chain->last.body, "current"));
+    chain_must(chain, &evd_command_set_member, by,
+               json_of("{'investigatorId':%s,'roles':[%s],'base':{'version':%lld}}", id, roles, version));
+}
+
 const char *chain_json_id(struct chain *chain, evd_uuid id) {
     char text[EVD_UUID_TEXT_BYTES + 1];
     evd_uuid_format(id, text);

@@ -245,14 +245,9 @@ bool step_try_to_break_chain(struct chain *chain, struct target at) {
     return true;
 }
 
-static void set_roles(struct chain *chain, unsigned who, const char *roles) {
-    chain_must(chain, &evd_command_set_member, ADMIN,
-               json_of("{'investigatorId':%s,'roles':[%s]}", ID(person(who)), roles));
-}
-
 bool step_leave(struct chain *chain, struct target at) {
     if (at.who != chain->first_reviewer + chain->team - 1 || at.who == ADMIN || chain->has_left[at.who]) return false;
-    set_roles(chain, at.who, "");
+    chain_set_roles(chain, ADMIN, at.who, "");
     return chain->has_left[at.who] = true;
 }
 
@@ -334,11 +329,11 @@ static void set_up_team(struct chain *chain) {
     /* Fewer than three need consensus, which 0.2.0 lacks. */
     chain->team = chain->release != NULL ? REVIEWERS : teams[chain->seed % EVD_COUNT_OF(teams)];
     chain->first_reviewer = chain->team == REVIEWERS ? RECONCILER : ADMIN;
-    set_roles(chain, OBSERVER, "'admin'");
-    set_roles(chain, ADMIN, chain_reviews(chain, ADMIN) ? "'admin','reviewer'" : "'admin'");
+    chain_set_roles(chain, ADMIN, OBSERVER, "'admin'");
+    chain_set_roles(chain, ADMIN, ADMIN, chain_reviews(chain, ADMIN) ? "'admin','reviewer'" : "'admin'");
     for (unsigned who = RECONCILER; who < MEMBERS; who++)
         if (chain_reviews(chain, who))
-            set_roles(chain, who, who == RECONCILER ? "'reviewer','reconciler'" : "'reviewer'");
+            chain_set_roles(chain, ADMIN, who, who == RECONCILER ? "'reviewer','reconciler'" : "'reviewer'");
 }
 
 void chain_set_up(struct chain *chain) {

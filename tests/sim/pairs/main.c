@@ -78,8 +78,7 @@ static void prepare_viewer(struct pair *pair, const char *roles) {
     for (struct world *world = pair->worlds; world < pair->worlds + WORLDS; world++) {
         struct chain *chain = &world->chain;
         end_step(chain);
-        chain_must(chain, &evd_command_set_member, ADMIN,
-                   json_of("{'investigatorId':%s,'roles':[%s]}", ID(person(pair->viewer)), roles));
+        chain_set_roles(chain, ADMIN, pair->viewer, roles);
         if (chain_try(chain, &evd_command_save_version, ADMIN, json_of("{'name':'Submitted'}")))
             pair->saved_version = imports_id(&chain->last, "id");
     }

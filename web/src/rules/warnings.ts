@@ -35,10 +35,9 @@ export function numberWarnings(questions: Question[], answers: Answer[]): Number
       ?.find(({ question }) => question.measures === 'arm' && question.kind === 'reference');
     if (!reference) return participants(path.slice(0, -1));
     const arms = [reference.answer.value].flat();
-    const arm = measured.find(
-      ({ question, answer }) => question.kind === 'unit' && answer.path?.at(-1)?.element === arms[0],
-    );
-    return arm?.question.measures === 'arm' && arms.length === 1 ? participants(arm.answer.path!) : undefined;
+    const inArm = measured.find(({ answer }) => answer.path?.at(-1)?.element === arms[0])?.answer.path;
+    const isArm = byId.get(inArm?.at(-1)?.question ?? '')?.measures === 'arm';
+    return inArm && isArm && arms.length === 1 ? participants(inArm) : undefined;
   }
 
   const nearest = (path: Path, measure: Measure): Measured | undefined =>
