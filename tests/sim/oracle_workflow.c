@@ -176,13 +176,32 @@ static void check_admission(struct sim *sim, const struct simulated_commit *comm
         sim_fail(sim, "a reviewer was admitted to a study that is not included");
 }
 
+/*
+ * An excluded study blocks no completion. The completion fences only its own stage, so the study may come back after
+ * it was looked at, as it may a moment after the completion.
+ */
+static bool was_excluded_during(struct sim *sim, const struct evd_definition_event *completion, evd_uuid study) {
+    size_t count;
+    const struct evd_operation *operation = sim_at(sim, SIM_NOW, EVD_IN_OPERATION, completion->operation);
+    const void **versions = sim_all(sim, SIM_NOW, EVD_IN_OUTCOME_VERSION, &count);
+    int64_t seq_at_start = 0, last_excluded_seq = -1;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_outcome_version *version = versions[i];
+        if (!evd_uuid_equal(version->study, study)) continue;
+        if (version->recorded_at < operation->requested_at && version->seq > seq_at_start) seq_at_start = version->seq;
+        if (version->outcome->final.value == EVD_SCREENING_EXCLUDED && version->seq > last_excluded_seq)
+            last_excluded_seq = version->seq;
+    }
+    return last_excluded_seq >= seq_at_start || count_votes(sim, SIM_NOW, study).result == EVD_SCREENING_EXCLUDED;
+}
+
 static void check_event(struct sim *sim, const struct evd_definition_event *event) {
     if (event->kind.value == EVD_EVENT_FENCE_RELEASED || event->kind.value == EVD_EVENT_FENCE_EXPIRED)
         sim->oracle->fence_broken_at = simulated_store_now(sim->store);
     for (unsigned i = 0; event->kind.value == EVD_EVENT_COMPLETED && i < SIM_STUDIES; i++) {
-        const bool is_excluded = count_votes(sim, SIM_NOW, sim->studies[i]).result == EVD_SCREENING_EXCLUDED;
-        if (evd_uuid_equal(event->scope, sim->stages[SIM_EXTRACTION]) && !is_excluded &&
-            count_sessions(sim, SIM_NOW, sim->studies[i]).incomplete > 0)
+        if (evd_uuid_equal(event->scope, sim->stages[SIM_EXTRACTION]) &&
+            count_sessions(sim, SIM_NOW, sim->studies[i]).incomplete > 0 &&
+            !was_excluded_during(sim, event, sim->studies[i]))
             sim_fail(sim, "a stage was completed with an incomplete session");
         if (evd_uuid_equal(event->scope, sim->stages[SIM_SCREENING]) &&
             count_votes(sim, SIM_NOW, sim->studies[i]).result == EVD_SCREENING_CONFLICT)
