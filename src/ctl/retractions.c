@@ -1,6 +1,7 @@
 /* The server's list of retractions. */
 #include "body.h"
 #include "evidenced/base/array.h"
+#include "evidenced/base/buffer.h"
 #include "file.h"
 #include "progress.h"
 

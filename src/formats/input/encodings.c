@@ -7,6 +7,7 @@
  */
 #include "formats/input/encodings.h"
 
+#include "evidenced/base/arena.h"
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
 #include "formats/scan.h"

@@ -41,18 +41,23 @@ static bool discard(const struct evd_embedded *store) {
            sync_parent(checkpoint->directory);
 }
 
-/* Its age is that of its file CURRENT, which is a copy and no link. */
+/* Its age is that of its file CURRENT, which is a copy and no link. The store's clock sets it, not the disk's. */
+static void set_date(const char *directory, int64_t now_ms) {
+    const struct timespec now[] = {{.tv_sec = now_ms / 1000}, {.tv_sec = now_ms / 1000}};
+    char path[PATH_MAX];
+    if (evd_path_join(directory, "CURRENT", path)) (void)utimensat(AT_FDCWD, path, now, 0);
+}
+
 static void schedule(struct evd_embedded *store) {
     struct evd_checkpoint *checkpoint = &store->checkpoint;
     const int64_t now_ms = evd_clock_wall_ms(store->clock);
-    const struct timespec now[] = {{.tv_sec = now_ms / 1000}, {.tv_sec = now_ms / 1000}};
     char path[PATH_MAX];
     struct stat status;
     if (!evd_path_join(checkpoint->directory, "CURRENT", path) || stat(path, &status) != 0) return;
     int64_t made_ms = (int64_t)status.st_mtim.tv_sec * 1000 + status.st_mtim.tv_nsec / 1000000;
     if (made_ms > now_ms) { /* a clock that was ahead must not keep it for longer */
         made_ms = now_ms;
-        (void)utimensat(AT_FDCWD, path, now, 0);
+        set_date(checkpoint->directory, now_ms);
     }
     checkpoint->delete_at_ms = made_ms + KEPT_MS;
 }
@@ -78,6 +83,7 @@ static bool write_copy(const struct evd_embedded *store, char ret_error[EVD_EMBE
     const struct evd_checkpoint *checkpoint = &store->checkpoint;
     if (!discard(store)) return EVD_REFUSE(ret_error, "Move away what has that name, or that name with .tmp.");
     if (!evd_embedded_copy(store->directory, checkpoint->partial, ret_error)) return false;
+    set_date(checkpoint->partial, evd_clock_wall_ms(store->clock));
     EVD_CRASH_POINT(CHECKPOINT_COPIED);
     if (!write_inventory(checkpoint->partial, ret_error)) return false;
     return (evd_directory_sync(checkpoint->partial) && rename(checkpoint->partial, checkpoint->directory) == 0 &&
