@@ -193,7 +193,7 @@ static const char *narrow_encoding(struct evd_source *source, struct evd_text gi
     const bool has_mark = consume(&source->content, UTF8_BOM);
     const struct utf8_counts counts = count_utf8(source);
     if (counts.bad_bytes == 0 && (has_mark || counts.characters > 0 || given.size_bytes == 0)) return NULL;
-    if (counts.characters > counts.bad_bytes) {
+    if (counts.characters > (has_mark ? 0 : counts.bad_bytes)) {
         source->error = evd_damaged_utf8_refusal(source->content, counts.first_bad, source->eviction, source->arena);
         source->failed = true;
         return NULL;

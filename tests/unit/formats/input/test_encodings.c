@@ -59,6 +59,7 @@ START_TEST(a_mark_or_valid_utf_8_decides_then_the_request_then_the_declaration) 
         {EVD_TEXT("\xCD\xF5\xCE\xB0"), "GB18030", "王伟"},
         {EVD_TEXT("\xEF\xBB\xBFÜber"), "Windows-1252", "Über"},
         {EVD_TEXT("\xEF\xBB\xBFM\xFCller"), "Windows-1252", "Müller"},
+        {EVD_TEXT("\xEF\xBB\xBFÜber \x92\x92"), "Windows-1252", DAMAGED(1)},
         {EVD_TEXT("\xFF\xFE\xDC\0"), "Windows-1252", "Ü"},
         {EVD_TEXT("\xFF\xFE\xDC\0x"), "", "Byte 5 is not valid UTF-16LE. The file is damaged, or is no text."},
         {EVD_TEXT("<?xml encoding='ISO-8859-2'?>\xA3"), "", "<?xml encoding='ISO-8859-2'?>Ł"},
