@@ -10,11 +10,13 @@ update-with = printf '%s\n' '$1' | cmp -s - $@ || { mkdir -p $(@D) && printf '%s
 $(O)/flags.stamp: FORCE
 	+@$(call update-with,$(STAMPED_FLAGS))
 
-# The daemon serves analysis.R, the form templates, the appraisal tools and the style of the reader's page from its own binary.
-EMBEDDED  = $(patsubst %,$(O)/gen/%.inc,analysis_script form_templates appraisal_tools reader_page_style)
+# The daemon serves a script's folder, the form templates, the appraisal tools and the style of the reader's page from its own binary.
+FOLDER    = src/synthesis/formats/script/folder
+FOLDER_FILES = $(patsubst $(FOLDER)/%,$(O)/gen/%.inc,$(wildcard $(FOLDER)/*.R $(FOLDER)/*.py $(FOLDER)/*.Rproj))
+EMBEDDED  = $(FOLDER_FILES) $(patsubst %,$(O)/gen/%.inc,form_templates appraisal_tools reader_page_style)
 GENERATED = $(EMBEDDED) $(patsubst %,$(O)/gen/%.inc,vocabulary directories version)
 
-$(O)/gen/analysis_script.inc: src/synthesis/reports/results/analysis.R
+$(FOLDER_FILES): $(O)/gen/%.inc: $(FOLDER)/%
 $(O)/gen/form_templates.inc: src/commands/project/templates.json
 $(O)/gen/appraisal_tools.inc: src/domain/appraisal_tools/tools.json
 $(O)/gen/reader_page_style.inc: src/synthesis/formats/reader/page.css

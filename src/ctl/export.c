@@ -208,8 +208,6 @@ ANALYSIS_VERB(traffic_light, "bias-lights", EXPORT_TRAFFIC_LIGHT, stream_figure,
               "Draw the risk-of-bias traffic lights as SVG.");
 ANALYSIS_VERB(bias_robvis, "bias-robvis", EXPORT_BIAS_ROBVIS, stream_csv, EXPORTING,
               "Export the judgements for robvis 0.3.0.");
-ANALYSIS_VERB(analysis_script, "script", EXPORT_ANALYSIS_SCRIPT, stream_figure, DRAWING,
-              "Export analysis.R, which draws forest plots.");
 ANALYSIS_VERB(bias_summary, "bias-summary", EXPORT_BIAS_SUMMARY, stream_figure, DRAWING,
               "Draw the risk-of-bias summary as SVG.");
 

@@ -3,12 +3,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { OUTCOMES } from '../console/templates.js';
 import { confirm, pooled as resultOf } from '../http/support/analyses.js';
-import { parseRecords } from '../http/support/csv.js';
 import { trial } from '../http/support/pooling.js';
 import { questions, type Tree } from '../http/support/results.js';
 import type { Review } from '../http/support/review.js';
 import { dataSet, R, skip } from './r.js';
-import { analysed, extract } from './reviews.js';
+import { extract } from './reviews.js';
 
 const fixed = (...numbers: (string | undefined)[]) => numbers.map((number) => Number(number).toFixed(4)).join(' ');
 
@@ -78,28 +77,14 @@ test('dat.curtis1998 is 102 experiments of 29 studies, which can be pooled in th
       ),
     ],
   );
-  const [line, ...others] = parseRecords(
-    await analysed(review, (script) => script.replace('CONTINUOUS <- "MD"', 'CONTINUOUS <- "SMD"')),
+  const expected = R(
+    'd <- escalc("SMD", m1i = m1i, sd1i = sd1i, n1i = n1i, m2i = m2i, sd2i = sd2i, n2i = n2i, data = dat.curtis1998); ' +
+      'cat(sprintf("%.4f", rma(yi, vi, data = aggregate(d, cluster = paper, struct = "ID"))$b))',
   );
-  assert.deepEqual(
-    [line!['k'], Number(line!['estimate']).toFixed(4), others],
-    [
-      '29',
-      R(
-        'd <- escalc("SMD", m1i = m1i, sd1i = sd1i, n1i = n1i, m2i = m2i, sd2i = sd2i, n2i = n2i, data = dat.curtis1998); ' +
-          'cat(sprintf("%.4f", rma(yi, vi, data = aggregate(d, cluster = paper, struct = "ID"))$b))',
-      ),
-      [],
-    ],
-  );
-  assert.match(line!['notes']!, /^102 comparisons from 29 studies/);
   const id = await confirm(review, { measure: 'SMD' }),
     stored = await resultOf(review, id),
     path = `${review.path}/analyses/${id}`;
-  assert.deepEqual(
-    [stored.rows.length, Number(stored.pooled!.estimate).toFixed(4)],
-    [29, Number(line!['estimate']).toFixed(4)],
-  );
+  assert.deepEqual([stored.rows.length, Number(stored.pooled!.estimate).toFixed(4)], [29, expected]);
   await review.admin.post(path, {
     baseVersion: 1,
     definition: { ...stored.analysis.definition, experimentsApart: true },

@@ -1,14 +1,10 @@
-// Reviews with gold answers, on a daemon that lasts for the importing test file, and analysis.R run on them.
+// Reviews with gold answers, on a daemon that lasts for the importing test file.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { after, before } from 'node:test';
 import { OUTCOMES } from '../console/templates.js';
 import { Daemon } from '../http/support/daemon.js';
 import { approve } from '../http/support/gold.js';
-import { complete, exported, type Tree } from '../http/support/results.js';
+import { complete, type Tree } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 
 let daemon: Daemon;
@@ -27,19 +23,4 @@ export async function extract(studies: (() => Tree)[], asked = OUTCOMES.definiti
     for (const person of pair) await complete(review, person, review.studies[at]!, tree());
   assert.equal((await approve(review)).approved, studies.length);
   return review;
-}
-
-/** Runs the served script, and returns its pooled.csv. */
-export async function analysed(review: Review, edit = (script: string) => script, withLeftOut = true): Promise<string> {
-  const cwd = mkdtempSync(join(tmpdir(), 'evidenced-analysis-'));
-  try {
-    writeFileSync(join(cwd, 'analysis.R'), edit(await exported(review, 'analysis.R')));
-    writeFileSync(join(cwd, 'effects.csv'), `\ufeff${await exported(review, 'effects.csv')}`);
-    if (withLeftOut) writeFileSync(join(cwd, 'left-out.csv'), `\ufeff${await exported(review, 'left-out.csv')}`);
-    execFileSync('Rscript', ['analysis.R'], { cwd });
-    assert.ok(statSync(join(cwd, 'forest-plots.pdf')).size > 2000);
-    return readFileSync(join(cwd, 'pooled.csv'), 'utf8');
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
 }

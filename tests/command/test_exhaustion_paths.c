@@ -459,7 +459,6 @@ static void analyse(void) {
     view(&evd_command_export_traffic_light, ids, house.admin);
     view(&evd_command_export_bias_summary, ids, house.admin);
     view(&evd_command_export_bias_robvis, ids, house.admin);
-    view(&evd_command_export_analysis_script, ids, house.admin);
     view(&evd_command_export_analysis_proposals, ids, house.admin);
     view(&evd_command_export_analysis_result, ids, house.admin);
     view(&evd_command_export_analysis_forest, ids, house.admin);

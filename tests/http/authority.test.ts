@@ -148,7 +148,7 @@ const rights: [Role[], string[]][] = [
     'listDraftCopies', 'getDraftCopy', 'adoptDraftCopy', 'discardDraftCopy',
   ]],
   [['admin', 'reconciler'], ['exportAnswersXlsx', 'exportSeriesXlsx', 'exportReferencesCsv', 'exportReferencesXlsx', 'exportReferencesRis']],
-  [['admin', 'reconciler'], ['exportResultsCsv', 'exportResultsXlsx', 'exportCodebook', 'exportEffects', 'exportLeftOut', 'exportBiasTable', 'exportBiasRobvis', 'exportAnalysisScript', 'exportTrafficLight', 'exportBiasSummary']],
+  [['admin', 'reconciler'], ['exportResultsCsv', 'exportResultsXlsx', 'exportCodebook', 'exportEffects', 'exportLeftOut', 'exportBiasTable', 'exportBiasRobvis', 'exportTrafficLight', 'exportBiasSummary']],
   [['admin', 'reconciler'], ['exportIncludedCsv', 'exportIncludedXlsx', 'exportIncludedRis', 'exportExcludedCsv', 'exportExcludedXlsx', 'exportMethods', 'exportCharacteristicsCsv', 'exportCharacteristicsXlsx']],
   [['admin', 'reconciler'], ['exportAnswersLong', 'exportStudies', 'exportStudySources', 'exportDecisions', 'exportOutcomes', 'exportScreening', 'exportReview', 'exportPaper', 'exportManuscript', 'exportManuscriptMarkdown', 'exportManuscriptParts', 'exportValues', 'exportManuscriptReferences', 'exportReaderPage', 'exportVersionReaderPage', 'exportQuotes', 'exportExclusionQuotes']],
   [['admin', 'reconciler'], ['listMembers', 'exportAnswersCsv', 'exportAnswersNdjson', 'exportSeriesCsv', 'exportManifest']],

@@ -16,7 +16,7 @@ const SEEDS = (process.env['SEEDS'] ?? '1').split(' ').map(Number);
 /** Also after a command of an SVG path. The digits are those of the largest double and the smallest integers. */
 const NOT_A_NUMBER =
   /(?<![a-zA-Z])[MLHV]?(inf|nan)(?![a-z])|1\.79769\d*e\+308|×10³⁰⁸|-2147483648\b|9223372036854775808/;
-const FORM_EXPORTS = ['results.csv', 'effects.csv', 'left-out.csv', 'characteristics.csv', 'analysis.R'];
+const FORM_EXPORTS = ['results.csv', 'effects.csv', 'left-out.csv', 'characteristics.csv'];
 const ANALYSIS_EXPORTS = [
   'forest.svg',
   'funnel.svg',

@@ -90,7 +90,7 @@ test('each file is its single export, now and at an earlier time, and the README
   await approve(review);
   const earlier = await body(review.admin.get(`${review.path}/checks`)),
     before = paper(review);
-  assert.equal(before.files.size, 41);
+  assert.equal(before.files.size, 40);
   assert.match(before.readme, /: 1 open finding\.\n\nOPEN: .* \(.+\)\n.*\n {2}Hart 2001, Moss 2001\n/);
   for (const [path, bytes] of before.files) {
     assert.deepEqual(bytes, await single(review, path), path);

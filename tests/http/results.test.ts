@@ -33,7 +33,6 @@ const files = [
   'risk-of-bias-traffic-light.svg',
   'risk-of-bias-summary.svg',
   'risk-of-bias-robvis.csv',
-  'analysis.R',
 ];
 const trial = (treatment: Tree = {}, control: Tree = {}): Tree => ({
   blinding: 'a',
@@ -165,7 +164,6 @@ test('measures added to a form in use give every table and figure, with text kep
     'bias-lights',
     'bias-summary',
     'bias-robvis',
-    'script',
   ].entries())
     assert.equal(
       asAdmin(review, verb).replace(/evidencectl: .*out:\n +Hart 1977: .*\n +Moss 2010, Deaths, Aspirin: .*\n$/, ''),

@@ -80,17 +80,6 @@ operations:
       The rows of `risk-of-bias.csv`, always ending in `Overall` and a `Weight` of 1. "No information", and the overall
       judgement of a form without one, are `NA`.
     response: "Study,Randomisation,Missing outcome data,Overall,Weight\r\nAronson 1948,Low,NA,Some concerns,1\r\n"
-  ExportAnalysisScript:
-    tag: Exports
-    summary: Get an R script for the effect table
-    description: |
-      Reads `effects.csv` and draws a forest plot for each outcome and time with metafor. It holds none of the project's
-      data, and may change between releases. `NotFound` if the form has no effect table.
-
-      It fits random-effects models, and gives each study one effect in a plot: it combines doses, averages experiments, and
-      applies the design effect of cluster trials. It names what it does not pool, such as medians and the arms of crossover
-      trials. `pooled.csv` has ratios as logarithms, and proportions as logits.
-    response: "library(metafor)\n"
   ExportBiasSummary:
     tag: Exports
     summary: Draw the risk-of-bias summary

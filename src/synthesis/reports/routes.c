@@ -27,8 +27,6 @@ EXPORT(traffic_light, "ExportTrafficLight", FORM("risk-of-bias-traffic-light.svg
        SVG(&evd_parameter_as_of));
 EXPORT(bias_summary, "ExportBiasSummary", FORM("risk-of-bias-summary.svg"), bias_summary, SVG(&evd_parameter_as_of));
 EXPORT(bias_robvis, "ExportBiasRobvis", FORM("risk-of-bias-robvis.csv"), bias_robvis, CSV(&evd_parameter_as_of));
-EXPORT(analysis_script, "ExportAnalysisScript", FORM("analysis.R"), analysis_script,
-       .content_type = "text/plain; charset=utf-8", .query = EVD_QUERY(&evd_parameter_as_of));
 EXPORT(included_csv, "ExportIncludedCsv", "exports/included-studies.csv", included, CSV(FLOW));
 EXPORT(included_xlsx, "ExportIncludedXlsx", "exports/included-studies.xlsx", included, XLSX(FLOW));
 EXPORT(included_ris, "ExportIncludedRis", "exports/included-studies.ris", included_ris,

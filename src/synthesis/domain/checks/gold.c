@@ -217,8 +217,7 @@ static void check_overlap(const struct evd_form_checks *results, const struct ev
                           const struct evd_effect *effect) {
     if (!effect->may_overlap || is_analysed(results, &effect->treatment->subject)) return;
     note_result(results, study, EVD_CHECKLIST_LEFT_OUT, &effect->treatment->subject, "mayOverlap",
-                "It may share participants with another subgroup, which the R script cannot settle. Create an "
-                "analysis, and choose there.");
+                "It may share participants with another subgroup. Create an analysis, and choose there.");
 }
 
 struct checked_effect {

@@ -18,7 +18,7 @@ static int32_t take_lowered(struct evd_text *text) {
     return size > 0 ? utf8proc_tolower(code) : -bytes[0];
 }
 
-/* As R's tolower. Case folding would also join the micro sign with mu, which analysis.R pools separately. */
+/* Lower case only. Case folding would also join the micro sign with mu. */
 static bool is_same_unit(struct evd_text a, struct evd_text b) {
     while (a.size_bytes > 0 && b.size_bytes > 0)
         if (take_lowered(&a) != take_lowered(&b)) return false;

@@ -31,8 +31,6 @@ struct evd_effect_form evd_effect_form_of(const struct evd_definition *newest, s
         const struct evd_question *within = evd_question_within(newest, &questions[i]);
         uint64_t asked = what_it_asks(evd_question_measure(&questions[i]), questions[i].kind.value, questions[i].split);
         form.asked_in[within == NULL ? count : (size_t)(within - questions)] |= asked;
-        bool lists_arms = evd_question_measure(&questions[i]) == EVD_MEASURE_ARM && asked == 0;
-        form.has_experiments |= lists_arms && within != NULL && evd_question_measure(within) == EVD_NONE_OF_measure;
         form.has_results |= (asked & ASKS_RESULT) != 0;
     }
     evd_effect_form_find_descriptions(&form, arena);

@@ -1,4 +1,4 @@
-/* A study's subgroups that may share participants. analysis.R declines them in `without_overlaps`. */
+/* A study's subgroups that may share participants. */
 #ifndef SYNTHESIS_DOMAIN_RESULTS_OVERLAP_H
 #define SYNTHESIS_DOMAIN_RESULTS_OVERLAP_H
 

@@ -26,8 +26,6 @@ static const struct {
     {&evd_source_codebook, {.name = "results-codebook.csv", .about = AS_CSV}},
     {&evd_source_effects, {.name = "effects.xlsx", .about = "One row per comparison, outcome and time."}},
     {&evd_source_effects, {.name = "effects.csv", .about = AS_CSV}},
-    {&evd_source_analysis_script,
-     {.name = "analysis.R", .about = "Pools effects.csv with metafor, and draws the forest plots."}},
     {&evd_source_bias_table, {.name = "risk-of-bias.xlsx", .about = "The risk-of-bias judgements."}},
     {&evd_source_bias_table, {.name = "risk-of-bias.csv", .about = AS_CSV}},
     {&evd_source_bias_robvis,

@@ -78,7 +78,6 @@ bool evd_results_write(struct evd_call *call, struct evd_export_stream *stream, 
                                                         .is_report = true}
 
 extern const struct evd_export_source evd_source_results, evd_source_codebook, evd_source_effects, evd_source_left_out,
-    evd_source_analysis_script, evd_source_bias_table, evd_source_bias_robvis, evd_source_traffic_light,
-    evd_source_bias_summary;
+    evd_source_bias_table, evd_source_bias_robvis, evd_source_traffic_light, evd_source_bias_summary;
 
 #endif

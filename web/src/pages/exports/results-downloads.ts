@@ -10,7 +10,7 @@ export const FIGURES = [
 ] as const;
 
 type Table = `${'results' | 'results-codebook' | 'effects' | 'left-out' | 'risk-of-bias'}.${'csv' | 'xlsx'}`;
-type Name = Table | 'analysis.R' | 'risk-of-bias-robvis.csv' | (typeof FIGURES)[number]['name'];
+type Name = Table | 'risk-of-bias-robvis.csv' | (typeof FIGURES)[number]['name'];
 
 const file = (name: Name, label?: string): DownloadFile<FormScope> => ({
   name,
@@ -44,8 +44,8 @@ const RESULTS: DownloadRow<FormScope> = {
 };
 const EFFECTS: DownloadRow<FormScope> = {
   title: 'Effect table',
-  about: 'One row per comparison, outcome and time, ready for metafor. The R script draws its forest plots.',
-  files: [file('effects.xlsx'), file('effects.csv'), file('analysis.R', 'R script')],
+  about: 'One row per comparison, outcome and time, ready for metafor.',
+  files: [file('effects.xlsx'), file('effects.csv')],
 };
 const JUDGEMENTS: DownloadRow<FormScope> = {
   title: 'Risk of bias',

@@ -30,8 +30,8 @@ struct evd_analysis_groups {
 };
 
 /**
- * A study's results must be added one after another. Outcomes and times are compared exactly, and units ignoring case,
- * as in analysis.R. All are copied to the arena.
+ * A study's results must be added one after another. Outcomes and times are compared exactly, and units ignoring case.
+ * All are copied to the arena.
  */
 void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study, enum evd_result_type type,
                              struct evd_result_subject subject, struct evd_text unit, struct evd_arena *arena);

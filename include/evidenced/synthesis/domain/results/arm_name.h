@@ -1,4 +1,4 @@
-/* The kind of treatment that an arm's name gives. Pure. tests/fixtures/arm-names.tsv holds analysis.R to the same rule.
+/* The kind of treatment that an arm's name gives. Pure. tests/fixtures/arm-names.tsv has examples.
  */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_RESULTS_ARM_NAME_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_RESULTS_ARM_NAME_H

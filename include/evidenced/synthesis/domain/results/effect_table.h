@@ -20,7 +20,6 @@ struct evd_effect_form {
     bool *describes_results; /* by question number: see evd_question_describes_results */
     bool has_descriptions;   /* some question does that, or numbers the effects */
     bool has_results;        /* does any question give a result? */
-    bool has_experiments;    /* are arms listed in a unit that measures nothing? */
 };
 
 struct evd_effect_form evd_effect_form_of(const struct evd_definition *newest, struct evd_arena *arena);

@@ -220,7 +220,7 @@ START_TEST(outcomes_that_differ_only_at_the_end_of_a_long_name_are_two) {
 }
 END_TEST
 
-START_TEST(units_are_compared_in_lower_case_as_in_the_analysis_script) {
+START_TEST(units_are_compared_in_lower_case) {
     static const struct {
         const char *units[2];
         size_t groups;
@@ -240,8 +240,7 @@ START_TEST(units_are_compared_in_lower_case_as_in_the_analysis_script) {
 END_TEST
 
 EVD_TEST_MAIN("domain: checks before publishing", two_outcomes_that_the_review_lists_are_not_one,
-              outcomes_that_differ_only_at_the_end_of_a_long_name_are_two,
-              units_are_compared_in_lower_case_as_in_the_analysis_script,
+              outcomes_that_differ_only_at_the_end_of_a_long_name_are_two, units_are_compared_in_lower_case,
               groups_of_one_type_without_a_common_study_may_be_one,
               a_number_is_found_in_any_spelling_but_not_inside_another,
               a_retraction_needs_the_mark_of_a_publisher_or_database, no_word_is_part_of_a_key,
