@@ -1,4 +1,5 @@
 // The steps of Check my document.
+import { unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { click } from './browser.js';
 import { paragraphsOf, partOf, savedFile } from './word_file.js';
@@ -18,6 +19,7 @@ export async function checked(page: Page, file: Buffer): Promise<Buffer> {
 }
 
 export function commentsOf(word: Uint8Array): string[] {
+  if (!unzipSync(word)['word/comments.xml']) return [];
   const counts = partOf(word, 'comments.xml')
     .split('</w:comment>')
     .map((comment) => comment.split('</w:p>').length - 1);

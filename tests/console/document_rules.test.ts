@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import type { Parts } from '../../web/src/pages/manuscript/word-file/parts.js';
 import { blocksOf } from '../../web/src/pages/manuscript/word-file/text.js';
 import { findStaleNumbers, type Mark } from '../../web/src/rules/document/match.js';
+import { ownTextReader, type Printed } from '../../web/src/rules/document/own-text.js';
 import { mentionsOf, unfoundChanges } from '../../web/src/rules/document/report.js';
 import { DAY, DOWNLOAD, isIncomplete, sourceOf } from '../../web/src/rules/document/source.js';
 import type { Result, Values } from '../../web/src/rules/document/values.js';
@@ -161,22 +162,79 @@ const sized = (name: string, estimate: number, studies: number, allStudies: numb
   { studies, allStudies, allParticipants: 10 * allStudies },
 ];
 
-function commentOn(text: string, before: Row[], after: Row[], isPicture = false): string[] {
-  const { marks } = findStaleNumbers([text], valuesOf(before, []), valuesOf(after, []), () => isPicture);
-  return mentionsOf(marks, () => isPicture).flatMap(({ lines }) => lines);
+function commentOn(text: string, before: Row[], after: Row[]): string[] {
+  const { marks } = findStaleNumbers([text], valuesOf(before, []), valuesOf(after, []));
+  return mentionsOf(marks, () => false).flatMap(({ lines }) => lines);
 }
 
-test('a forest plot with the same total is marked if it has lost a study without events', () => {
-  const [text, before] = ['7 studies. Pooled risk ratio: 0.60 [0.40, 0.90].', [sized('A', 0.6, 7, 9)]];
-  assert.deepEqual(commentOn(text, before, [sized('A', 0.6, 7, 8)], true), [
+function ownComment(text: string, before: Printed[], after: Printed[]): string[] {
+  const none = valuesOf([], []);
+  const { marks } = findStaleNumbers([text], none, none, ownTextReader(before, after));
+  return mentionsOf(marks, () => before[0]!.drawn !== undefined).flatMap(({ lines }) => lines);
+}
+
+const printed = (name: string, ...texts: string[]): Printed => ({
+  name,
+  texts: texts.map((text, at) => ({ slot: `${name} ${at}`, text })),
+});
+
+test('a picture is marked if a number inside it has changed', () => {
+  const text = 'Leave-one-out plot of falls.';
+  const plot = (drawn: string) => [{ ...printed('Falls', text), drawn }];
+  assert.deepEqual(ownComment(text, plot('Lee 0.61'), plot('Lee 0.64')), [
     'Replace this figure.',
-    'A has the same total, but now has 8 studies and 80 participants.',
-    'Ignore this if you have already replaced the figure.',
+    'Falls',
+    'Its numbers have changed. Ignore this if you have already replaced it.',
   ]);
-  assert.deepEqual(commentOn(text, before, [sized('A', 0.6, 7, 8)]), []);
-  assert.deepEqual(commentOn(text, before, before, true), []);
-  assert.deepEqual(commentOn(text, [sized('A', 0.7, 7, 9)], [sized('A', 0.6, 7, 8)], true), []);
-  assert.deepEqual(commentOn(text, [sized('A', 0.6, 8, 9)], [sized('A', 0.6, 7, 8)], true), []);
+  assert.deepEqual(ownComment(text, plot('Lee 0.61'), plot('Li 0.61')), []);
+});
+
+test("the manuscript's own cells and sentences need no label", () => {
+  const row = (i2: string, p: string) => [printed('Children', 'In children under five', '6', i2, `p = ${p}`)];
+  const [before, after] = [row('0%', '0.99'), row('12%', '0.42')];
+  assert.deepEqual(ownComment('In children under five\t6\t0%\tp = 0.99\t', before, after), [
+    'Children',
+    'The manuscript now has “12%”.',
+    'Children',
+    'The manuscript now has “p = 0.42”.',
+  ]);
+  assert.equal(ownComment('In children under five\t6\t0%\tp = 0.42\t', before, after).length, 2);
+  assert.deepEqual(ownComment('In adults\t6\t0%\tp = 0.99\t', before, after), []);
+
+  const said = (text: string) => [printed('Falls', text)];
+  const old = said('See Table 2 [3]. The variance within studies was 0.31 (Figure 4). It depended on 0.5 of them.');
+  const hers = 'We say more. The variance within studies was 0.31 (Figure S9). It depended on 0.5 of them.';
+  assert.deepEqual(ownComment(hers, old, said('See Table 3 [4]. The variance within studies was 0.20 (Figure 5).')), [
+    'Falls',
+    'The manuscript now has “The variance within studies was 0.20 (Figure 5)”.',
+    'Falls',
+    'The manuscript no longer says this.',
+  ]);
+});
+
+test('a retyped test is found by its name, and a risk by the estimate beside it', () => {
+  const at = (p: number, risk: number): Row[] => [
+    ['A', 'total', 'RR', [0.6, 0.4, 0.9]],
+    ['Asymmetry', 'test', 'peters', [1], { p }],
+    ['Subgroups', 'test', 'subgroups', [1], { p: 0.44 }],
+    ['Control', 'absolute', 'comparator', [risk], { per: 1000 }],
+  ];
+  const comment = (text: string) => commentOn(text, at(0.44, 130), at(0.03, 141));
+  assert.deepEqual(comment("Peters' test gave P = 0.44."), ['Asymmetry', 'P: 0.44 is now 0.03.']);
+  assert.deepEqual(comment('There was no interaction (P = 0.44).'), []);
+  assert.deepEqual(comment('RR 0.60 (0.40 to 0.90), from 130 per 1,000.'), ['Control', 'Risk: 130 is now 141.']);
+  assert.deepEqual(comment('It affects 130 per 1,000.'), []);
+});
+
+test("another review's estimate does not silence the sentence before it", () => {
+  const marks = marksIn('RR 0.81 (0.64 to 1.03)', 'We found an RR of 0.72. Li found RR 0.55 (95% CI 0.40 to 0.76).');
+  assert.deepEqual(marks.map(nowOf), ['0.81']);
+});
+
+test('a minus in the font Symbol is a minus', () => {
+  const text = { localName: 't', textContent: '\uF02D1.24' };
+  const paragraph = { localName: 'p', firstElementChild: { localName: 'r', firstElementChild: text } };
+  assert.equal(blocksOf({ root: () => paragraph, related: () => undefined } as unknown as Parts)[0]!.text, '−1.24');
 });
 
 test('a count names each analysis that has the same total', () => {

@@ -46,7 +46,13 @@ test('a version and an earlier time keep their values after a change', async () 
     ['-10', '-7', '-4', '-9', '-8'],
   );
   assert.equal(ofKind(first, 'prediction')[0]!.lower, fit.prediction!.lower);
-  assert.equal(ofKind(first, 'absolute')[0]!.estimate, fit.estimate);
+  assert.deepEqual(
+    ofKind(first, 'absolute').map(({ measure, estimate }) => [measure, estimate]),
+    [
+      ['comparator', '40'],
+      ['difference', fit.estimate],
+    ],
+  );
   assert.equal(ofKind(first, 'outside')[0]!.upper, '0.9');
   assert.equal(first.conclusions[0]!.conclusion.certainty, 'high');
   assert.deepEqual([countOf(first, 'total_studies')!.unit, countOf(first, 'total_studies_ma')!.n], ['studies', 5]);

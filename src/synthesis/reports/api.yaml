@@ -274,11 +274,11 @@ types:
     members:
       id: Identifies it at every time. That of a total is the analysis's id.
       name: The analysis or outcome, and which part of it this is.
-      kind: "`total`, `subgroup`, `study`, `prediction`, `model` (a total under another assumption), `outside`, `absolute` or `numberNeeded`."
+      kind: "`total`, `subgroup`, `study`, `prediction`, `model` (a total under another assumption), `coefficient`, `test`, `outside`, `absolute` or `numberNeeded`."
       main: It is the total of a main analysis, a subtotal of one without a total, or an outside result.
-      measure: An abbreviation such as `RR`, or else a name such as `proportion`. An absolute effect has `level` or `difference`.
+      measure: An abbreviation such as `RR`, or else a name such as `proportion`. An absolute effect has `comparator`, `level` or `difference`. A test has its name, such as `subgroups` or `peters`.
       per: An absolute effect is per this many people or person-years.
-      estimate: The effect. A number needed to treat is below 0 for one more harm.
+      estimate: The effect, or a test's statistic. A number needed to treat is below 0 for one more harm.
       lower: The lower limit. Of a number needed to treat, the limit that favours the intervention most, unless that is infinite.
       upper: The other limit.
       p: The two-sided p value.

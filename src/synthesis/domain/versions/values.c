@@ -179,6 +179,52 @@ static void add_other_models(const struct analysis *analysis, const struct group
                 result->retractions->pooled);
 }
 
+static void add_test(const struct analysis *analysis, const struct group *total, struct evd_text id, const char *name,
+                     struct evd_text statistic, struct evd_text p) {
+    struct evd_result_value value = part_of(&total->value, "test", id, evd_text_from(name), analysis->lists->arena);
+    value.measure = evd_text_copy(analysis->lists->arena, id);
+    value.estimate = statistic;
+    value.p = p;
+    add(analysis->lists, value);
+}
+
+static void add_small_studies(const struct analysis *analysis, const struct group *total) {
+    const struct evd_analysis_result *result = analysis->result;
+    const struct evd_analysis_small_studies *small = result->small_studies;
+    if (result->egger != NULL)
+        add_test(analysis, total, result->asymmetry_test.size_bytes > 0 ? result->asymmetry_test : EVD_TEXT("egger"),
+                 "test of funnel plot asymmetry", result->egger->statistic, result->egger->p);
+    if (small != NULL && small->begg != NULL)
+        add_test(analysis, total, EVD_TEXT("begg"), "rank correlation test", small->begg->tau, small->begg->p);
+    if (small != NULL && small->trim_fill != NULL)
+        add_estimate(
+            analysis->lists,
+            part_of(&total->value, "model", EVD_TEXT("filled"), EVD_TEXT("trim and fill"), analysis->lists->arena),
+            small->trim_fill->estimate, small->trim_fill->interval);
+}
+
+static void add_moderators(const struct analysis *analysis, const struct group *total) {
+    const struct evd_analysis_test *between = analysis->result->subgroup_test;
+    const struct evd_analysis_regression *regression = analysis->result->regression;
+    if (between != NULL)
+        add_test(analysis, total, EVD_TEXT("subgroups"), "test for subgroup differences", between->statistic,
+                 between->p);
+    if (regression == NULL) return;
+    if (regression->test != NULL)
+        add_test(analysis, total, EVD_TEXT("moderators"), "test of the moderators", regression->test->statistic,
+                 regression->test->p);
+    for (size_t i = 0; i < regression->coefficients.count; i++) {
+        const struct evd_analysis_coefficient *coefficient = &regression->coefficients.items[i];
+        struct evd_result_value value =
+            part_of(&total->value, "coefficient", evd_text_print(analysis->scratch, "coefficient/%zu", i + 1),
+                    coefficient->name, analysis->lists->arena);
+        value.measure = EVD_TEXT("coefficient");
+        value.p = coefficient->p;
+        value.tau2 = regression->tau2;
+        add_estimate(analysis->lists, value, coefficient->estimate, coefficient->interval);
+    }
+}
+
 void evd_value_lists_add_analysis(struct evd_value_lists *lists, const struct evd_analysis_result *result,
                                   struct evd_arena *scratch) {
     const struct evd_analysis_definition *definition = result->analysis->definition;
@@ -210,6 +256,8 @@ void evd_value_lists_add_analysis(struct evd_value_lists *lists, const struct ev
         add_group(&analysis, &subgroups[i], result->subgroups.items[i].pooled, result->subgroups.items[i].unconverted);
     add_group(&analysis, &total, result->pooled, result->unconverted);
     add_other_models(&analysis, &total);
+    add_moderators(&analysis, &total);
+    add_small_studies(&analysis, &total);
 }
 
 /* The summary of findings. */
@@ -230,6 +278,9 @@ static void add_effect(struct evd_value_lists *lists, const struct evd_result_va
         part_of(row, "absolute", evd_text_print(lists->arena, "%zu", at + 1), effect->label, lists->arena);
     const struct evd_grade_number_needed *needed = effect->number_needed;
     whole.per = effect->per;
+    if (effect->comparator.size_bytes > 0)
+        add_absolute(lists, &whole, "comparator", "with the comparator",
+                     &(struct evd_grade_estimate){.estimate = effect->comparator});
     add_absolute(lists, &whole, "level", "absolute level", effect->intervention);
     add_absolute(lists, &whole, "difference", "absolute difference", effect->difference);
     if (needed == NULL) return;

@@ -4,6 +4,7 @@ import { loadLibrary } from '../../api/chunks';
 import { useProject } from '../../api/context';
 import { fileCaveats } from '../../api/project-api';
 import { useAll } from '../../api/query';
+import type { Parts } from '../../components/manuscript/model';
 import { hasEnded } from '../../components/prisma/flow-scope';
 import { withheldText } from '../../rules/blinding';
 import { changedConclusions } from '../../rules/document/conclusions';
@@ -36,17 +37,31 @@ export function CheckDocumentPage() {
 
   async function check({ file, time }: NonNullable<typeof chosen>) {
     setOutcome(undefined);
-    const then = source === DOWNLOAD ? { asOf: time } : source === DAY ? { asOf: day } : { version: source };
-    const files = await Promise.all([then, {}].map((query) => api.file('/exports/values.json', {}, query)));
-    const [before, after]: Schemas['ReviewValues'][] = await Promise.all(
+    const asOf = source === DOWNLOAD ? time : source === DAY ? day : undefined;
+    const version = saved.find(({ id }) => id === source);
+    // A frozen PRISMA report stores no manuscript.
+    const printedAt = version?.recomputed ? version.asOf : asOf;
+    const files = await Promise.all([
+      api.file('/exports/values.json', {}, asOf ? { asOf } : { version: source }),
+      api.file('/exports/values.json', {}, {}),
+      printedAt
+        ? api.file('/exports/manuscript-parts.json', {}, { asOf: printedAt })
+        : api.file('/versions/{version}/manuscript-parts.json', { version: source }),
+      api.file('/exports/manuscript-parts.json', {}, {}),
+    ]);
+    const [before, after, printed, reprinted] = (await Promise.all(
       files.map(async (each) => JSON.parse(await each.text())),
-    );
+    )) as [Schemas['ReviewValues'], Schemas['ReviewValues'], Parts, Parts];
     const withheld = files.map((each) => fileCaveats.get(each)?.withheld).find(Boolean);
-    const written = { ...before!, isIncomplete: isIncomplete(saved.find(({ id }) => id === source)) };
+    const written = {
+      ...before,
+      manuscript: printed,
+      isIncomplete: isIncomplete(version),
+    };
     setOutcome({
-      ...(await (await library()).checkDocument(file, written, after!)),
+      ...(await (await library()).checkDocument(file, written, { ...after, manuscript: reprinted })),
       name: file.name,
-      conclusions: changedConclusions(before!.conclusions, after!.conclusions),
+      conclusions: changedConclusions(before.conclusions, after.conclusions),
       withheld: withheld && withheldText(withheld),
     });
   }
@@ -107,8 +122,9 @@ export function CheckDocumentPage() {
         </div>
         <ErrorNote error={action.error} />
         <p class="muted">
-          Not checked: the review’s total of participants, counts that describe studies, words such as “halved”, text
-          boxes, and pictures from elsewhere. A number without its interval or its label can be missed.
+          Not checked: words such as “halved”, text boxes, and pictures from elsewhere. In sentences that you have
+          rewritten, the review’s total of participants and counts that describe studies are not checked either, and a
+          number without its interval or its label can be missed.
         </p>
       </Card>
       {outcome?.withheld && <Note tone="warn">{outcome.withheld}</Note>}

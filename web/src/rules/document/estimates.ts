@@ -2,7 +2,7 @@
 import type { Span } from '../printed/tokens';
 import { fixed } from '../rounding';
 import { distance, type Rounded, type TypedNumber } from './typed-numbers';
-import { isPooled, measureNamed, numbersOf, type History, type Result } from './values';
+import { isPooled, loneNumberOf, measureNamed, numbersOf, type History, type Result } from './values';
 
 /** The words that stand for the signs, as in "40 fewer to 12 more". */
 type SignWords = [minus: string, plus: string];
@@ -234,7 +234,7 @@ const TURNED_RANK = 4;
 export const entriesOf = (histories: History<Result>[], time: 'before' | 'after'): Entries =>
   histories.flatMap((history) => {
     const result = history[time];
-    return (result ? readingsOf(result) : []).map((reading) => ({
+    return (result && loneNumberOf(result) === undefined ? readingsOf(result) : []).map((reading) => ({
       history,
       reading,
       result: result!,

@@ -1,7 +1,7 @@
 // What the words beside a single number say that it is.
 import { changeSignOf, measureBefore, namesOtherMeasure } from './estimates';
 import type { TypedNumber } from './typed-numbers';
-import { measureNamed, type Count, type Result, type Size, type Statistic } from './values';
+import { loneNumberOf, measureNamed, type Count, type Result, type Size, type Statistic } from './values';
 
 export type Label = {
   name: string;
@@ -67,6 +67,28 @@ export function labelOf(number: TypedNumber): Label | undefined {
   if (STUDIES.test(after) || /\b(?:k|studies|trials) ?= ?$/i.test(before)) return studies;
   if (EVENTS.test(after)) return { name: 'Events', read: members('events', 'allEvents') };
   return /\b(?:n|participants) ?= ?$/i.test(before) ? people : undefined;
+}
+
+/** The words that name each test, by its `measure`. */
+const TESTS = Object.entries({
+  egger: /\bEgger/,
+  peters: /\bPeters/,
+  pustejovskyRodgers: /\b(?:Egger|Pustejovsky)/,
+  begg: /\bBegg/,
+  subgroups: /subgroup differences?|between (?:the )?subgroups|interaction/i,
+  moderators: /moderator|meta-regression/i,
+});
+
+/** The label of a named test's p value, or of a risk beside an estimate. */
+export function loneLabelOf(number: TypedNumber, isAnchored: boolean): Label | undefined {
+  const readOf = (measures: string[]) => (result: Result) =>
+    measures.includes(result.measure) ? [loneNumberOf(result)] : [];
+  if (isAnchored && /^ per 1/.test(number.after)) return { name: 'Risk', read: readOf(['comparator']) };
+  if (labelOf(number)?.name !== 'P') return undefined;
+  const words = number.before.slice(number.sentence.start - number.start);
+  const last = Math.max(0, ...TESTS.map(([, pattern]) => words.search(pattern)));
+  const named = TESTS.filter(([, pattern]) => words.search(pattern) === last).map(([measure]) => measure);
+  return named.length > 0 ? { name: 'P', read: readOf(named), isPositive: true } : undefined;
 }
 
 // The PRISMA flow.

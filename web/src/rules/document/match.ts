@@ -9,7 +9,6 @@
 //
 // A miss is better than a false comment.
 import type { Span } from '../printed/tokens';
-import { count } from '../format';
 import { fixed } from '../rounding';
 import {
   entriesOf,
@@ -22,15 +21,16 @@ import {
   type Entries,
   type Estimate,
 } from './estimates';
-import { countsMeant, labelOf, OTHER_REVIEW, type Label } from './labels';
+import { countsMeant, labelOf, loneLabelOf, OTHER_REVIEW, type Label } from './labels';
+import type { OwnPassage } from './own-text';
 import { distance, numbersIn, plainText, type Bracket, type TypedNumber } from './typed-numbers';
-import { historiesOf, holdsNoEffect, type Count, type History, type Result, type Values } from './values';
+import { historiesOf, holdsNoEffect, loneNumberOf, type Count, type History, type Result, type Values } from './values';
 
 export type Passage = Span & { paragraph: number; typed: string; sentence: Span };
 
 export type Mark = Passage & {
-  /** `resized` is a picture with the same total as before, but other studies or participants. */
-  state: 'moved' | 'nearMiss' | 'resized';
+  /** `reprinted` is the manuscript's own sentence or cell, and `redrawn` its picture. Their `now` is today's text. */
+  state: 'moved' | 'nearMiss' | 'reprinted' | 'redrawn';
   /** Each of its numbers as she typed it, with its percent sign. */
   formats: string[];
   /** What the number is, such as "Studies". Empty for an estimate with its limits, and for a count of the flow. */
@@ -145,25 +145,31 @@ function estimateMark(paragraph: Paragraph, { estimate, candidates, isNearMiss =
   ];
 }
 
-const sizeText = ({ studies, allStudies = studies, participants, allParticipants = participants }: Result) =>
-  [
-    ...(allStudies === undefined ? [] : [count(Number(allStudies), 'study', 'studies')]),
-    ...(allParticipants === undefined ? [] : [count(Number(allParticipants), 'participant')]),
-  ].join(' and ');
-
-/**
- * A forest plot also draws the studies without weight and the participants, which its alternative text omits. If the
- * text's total or number of studies has changed, those already tell an old picture from a new one.
- */
-function resizedMark(paragraph: Paragraph, { estimate, candidates }: Anchor): Mark[] {
-  const subjects = candidates.map(({ result, history: { after, latest } }) => {
-    const isResized = after && after.studies === result.studies && sizeText(after) !== sizeText(result);
-    return { ...latest, now: isResized ? sizeText(after) : 'unchanged' };
+/** What the marks of estimates and labelled numbers have left of the manuscript's own text. */
+function ownMarks(paragraph: Paragraph, passages: OwnPassage[], marks: Mark[]): Mark[] {
+  const isMarked = ({ start }: Span) => marks.some((mark) => mark.start <= start && start < mark.end);
+  return passages.flatMap(({ sentence, numbers, reprints }) => {
+    const isPicture = numbers.length === 0;
+    const place = isPicture ? (marks.length === 0 ? sentence : undefined) : numbers.find((each) => !isMarked(each));
+    if (!place) return [];
+    return {
+      ...passageOf(paragraph, place, { start: sentence.start, end: sentence.end - 1 }),
+      state: isPicture ? 'redrawn' : 'reprinted',
+      formats: [],
+      label: '',
+      subjects: reprints.map(({ name, now }) => ({ id: name, name, now: now ?? 'none' })),
+      mention: mentionOf(paragraph, place),
+    };
   });
-  if (subjects.every(isUnchanged)) return [];
-  const passage = passageOf(paragraph, estimate, estimate.numbers[0]!.sentence);
-  return [{ ...passage, state: 'resized', formats: [], label: '', subjects, mention: mentionOf(paragraph, estimate) }];
 }
+
+/** The tests and risks whose old value is one of these changed numbers. Nothing else can cite them in a table. */
+const citedByValue = ({ others }: Paragraph, passages: OwnPassage[], histories: History<Result>[]) =>
+  others
+    .filter(({ start }) => passages.some(({ numbers }) => numbers.some((number) => number.start === start)))
+    .flatMap(({ size: value, decimals }) =>
+      histories.filter(({ before }) => before && distance(loneNumberOf(before) ?? NaN, { value, decimals }) === 0),
+    );
 
 type Scopes = Map<Bracket | Span | undefined, Anchor[]>;
 
@@ -193,7 +199,9 @@ const anchorsInBracket = ({ bracket }: TypedNumber, scopes: Scopes) =>
 function anchorsNear(number: TypedNumber, scopes: Scopes, words: string): Anchor[] | undefined {
   const inBracket = anchorsInBracket(number, scopes);
   const all = scopes.get(undefined) ?? [];
-  const near = inBracket ?? scopes.get(number.sentence) ?? (all.length === 1 ? all : []);
+  // Somebody else's estimate says nothing about the sentences before it.
+  const only = all.length === 1 && (isOurs(all[0]!) || all[0]!.estimate.start < number.start) ? all : [];
+  const near = inBracket ?? scopes.get(number.sentence) ?? only;
   if (near.length > MOST_ANCHORS || !(inBracket ? near.some(isOurs) : near.every(isOurs))) return undefined;
   return !inBracket && OTHER_TOPIC.test(words) ? [] : near.filter(isOurs);
 }
@@ -254,7 +262,7 @@ const historiesIn = (anchors: Anchor[]) => [
   ...new Set(anchors.flatMap(({ candidates }) => candidates.map(({ history }) => history))),
 ];
 
-type Known = { counts: History<Count>[]; results: History<Result>[]; cited: Set<string> };
+type Known = { counts: History<Count>[]; results: History<Result>[]; lone: History<Result>[]; cited: Set<string> };
 
 function flowSubjects(number: TypedNumber, words: string, { counts, cited }: Known): Mark['subjects'] | undefined {
   const same = counts.filter(({ before, after }) => before?.n === number.size || after?.n === number.size);
@@ -273,8 +281,11 @@ function numberMark(paragraph: Paragraph, number: TypedNumber, scopes: Scopes, k
   const words = paragraph.text.slice(sentence.start, sentence.end);
   const anchors = anchorsNear(number, scopes, words);
   if (!anchors) return [];
-  const label = labelOf(number);
-  const anchored = label && anchoredSubjects(number, label, anchors);
+  const lone = OTHER_REVIEW.test(words) ? undefined : loneLabelOf(number, anchors.length > 0);
+  const ofLone = lone && citedSubjects(number, lone, known.lone);
+  for (const { id } of ofLone ?? []) known.cited.add(id);
+  const label = ofLone ? lone : labelOf(number);
+  const anchored = ofLone ?? (label && anchoredSubjects(number, label, anchors));
   const counted = anchored ? undefined : flowSubjects(number, words, known);
   const mayBeCited = label?.needsNoAnchor && !scopes.has(sentence) && !OTHER_REVIEW.test(words);
   const subjects = anchored ?? counted ?? (mayBeCited ? citedSubjects(number, label, known.results) : undefined);
@@ -311,12 +322,12 @@ function staleNumberMarks(paragraph: Paragraph, known: Known): Mark[] {
     .flatMap(({ mark }) => (isCurrent(mark) ? [] : mark));
 }
 
-/** The marks are in reading order. */
+/** The marks are in reading order. `ownPassagesOf` finds the manuscript's own text in a paragraph. */
 export function findStaleNumbers(
   paragraphs: string[],
   before: Values,
   after: Values,
-  isPicture: (paragraph: number) => boolean = () => false,
+  ownPassagesOf: (typed: string) => OwnPassage[] = () => [],
 ): Findings {
   const histories = historiesOf(before.results, after.results);
   const lists = {
@@ -327,14 +338,16 @@ export function findStaleNumbers(
   const read = paragraphs.map((typed, index) => readParagraph(typed, index, lists));
   const results = historiesIn(read.flatMap(({ anchors }) => anchors.filter(isOurs)));
   const cited = new Set(results.map(({ latest }) => latest.id));
-  const known = { counts: historiesOf(before.counts, after.counts), results, cited };
+  const lone = histories.filter(({ latest }) => loneNumberOf(latest) !== undefined);
+  const known = { counts: historiesOf(before.counts, after.counts), results, lone, cited };
   const marks = read.flatMap((paragraph) => {
     const stale = [
       ...paragraph.anchors.flatMap((anchor) => estimateMark(paragraph, anchor)),
       ...staleNumberMarks(paragraph, known),
-    ].sort((a, b) => a.start - b.start);
-    if (stale.length > 0 || !isPicture(paragraph.index)) return stale;
-    return paragraph.anchors.flatMap((anchor) => resizedMark(paragraph, anchor));
+    ];
+    const passages = ownPassagesOf(paragraph.typed);
+    for (const { latest } of citedByValue(paragraph, passages, lone)) cited.add(latest.id);
+    return [...stale, ...ownMarks(paragraph, passages, stale)].sort((a, b) => a.start - b.start);
   });
   const unmatched = read.flatMap((paragraph) =>
     paragraph.anchors

@@ -46,11 +46,12 @@ function presentOf(now: string, formats: string[]): string {
   return now === 'unchanged' ? 'is up to date' : `is now ${withMinus(inHerFormat(now, formats))}`;
 }
 
-function resizedLines({ subjects }: Mark): string[] {
-  const lines = subjects.map(({ name, now }) =>
-    now === 'unchanged' ? `${name} has not changed.` : `${name} has the same total, but now has ${now}.`,
+function ownLines({ state, subjects }: Mark): string[] {
+  if (state === 'redrawn') return ['Its numbers have changed. Ignore this if you have already replaced it.'];
+  const presents = [...new Set(subjects.map(({ now }) => now))].slice(0, MOST_NAMES);
+  return presents.map((now) =>
+    now === 'none' ? 'The manuscript no longer says this.' : `The manuscript now has “${now.replace(/\.$/, '')}”.`,
   );
-  return [...lines.slice(0, MOST_NAMES), 'Ignore this if you have already replaced the figure.'];
 }
 
 function linesOf({ state, label, typed, formats, subjects, shift }: Mark): string[] {
@@ -77,9 +78,9 @@ export function mentionsOf(marks: Mark[], isPicture: (paragraph: number) => bool
     lines: [
       ...(isPicture(group[0]!.paragraph) ? ['Replace this figure.'] : []),
       ...group.flatMap((mark, at) => {
-        if (mark.state === 'resized') return resizedLines(mark);
         const names = namesOf(mark.subjects);
-        return [...(at > 0 && names === namesOf(group[at - 1]!.subjects) ? [] : [names]), ...linesOf(mark)];
+        const lines = mark.state === 'reprinted' || mark.state === 'redrawn' ? ownLines(mark) : linesOf(mark);
+        return [...(at > 0 && names === namesOf(group[at - 1]!.subjects) ? [] : [names]), ...lines];
       }),
     ],
   }));
@@ -90,6 +91,7 @@ export type Unfound = { name: string; was: string; now: string; isMain: boolean 
 function resultText(result?: Result): string {
   if (!result) return 'None';
   const shown = (number: number) => (Math.abs(number) < 0.1 ? String(significant(number, 2)) : fixed(number, 2));
+  if (result.kind === 'test') return `P = ${shown(Number(result.p))}`;
   const [estimate, ...limits] = numbersOf(result).filter(Number.isFinite).map(shown);
   const interval = limits.length === 2 ? ` (${limits.join(' to ')})` : '';
   return withMinus(`${estimate}${result.per ? ` per ${result.per}` : ''}${interval}`);

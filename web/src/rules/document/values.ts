@@ -31,6 +31,10 @@ export function historiesOf<Item extends { id: string }>(before: Item[], after: 
 export const numbersOf = ({ estimate, lower = Infinity, upper = Infinity }: Result): number[] =>
   [estimate, lower, upper].map(Number);
 
+/** What is printed of a result that has no limits: a test's p value, or the comparator's risk. */
+export const loneNumberOf = ({ kind, measure, p, estimate }: Result): number | undefined =>
+  kind === 'test' ? Number(p) : measure === 'comparator' ? Number(estimate) : undefined;
+
 /** An outside result names its measure in words. */
 export const measureNamed = (words: string) =>
   EFFECT_MEASURES.find(({ abbreviation, name }) => words === abbreviation || words.toLowerCase() === name);

@@ -1,9 +1,12 @@
 // Checks a Word file against two states of the review. It is a script of its own, which loads on demand.
+import type { Parts as Manuscript } from '../../../components/manuscript/model';
 import { findStaleNumbers, type Passage } from '../../../rules/document/match';
+import { ownTextReader } from '../../../rules/document/own-text';
 import { mentionsOf, unfoundChanges, type Mention, type Unfound } from '../../../rules/document/report';
 import type { Values } from '../../../rules/document/values';
 import { replaceComments } from './comments';
 import { childrenOf, MOST_FILE_BYTES, Parts, tooLarge } from './parts';
+import { printedOf } from './printed';
 import { blocksOf } from './text';
 
 /** A passage, and the rest of its sentence. */
@@ -44,13 +47,17 @@ function excerptOf(text: string, { start, end, typed, sentence }: Passage): Exce
   ];
 }
 
-export async function checkDocument(file: Blob, before: Values, after: Values): Promise<Checked> {
+/** The review at one time. */
+export type State = Values & { manuscript: Manuscript };
+
+export async function checkDocument(file: Blob, before: State, after: State): Promise<Checked> {
   const parts = await open(file);
   const blocks = blocksOf(parts);
   const texts = blocks.map(({ text }) => text);
   if (texts.join(' ').split(/\d+(?:\.\d+)?/, MOST_NUMBERS).length === MOST_NUMBERS) throw tooLarge();
   const isPicture = (paragraph: number) => blocks[paragraph]!.isPicture ?? false;
-  const { marks, unmatched, cited } = findStaleNumbers(texts, before, after, isPicture);
+  const ownPassagesOf = ownTextReader(printedOf(before.manuscript), printedOf(after.manuscript));
+  const { marks, unmatched, cited } = findStaleNumbers(texts, before, after, ownPassagesOf);
   if (marks.length + unmatched.length > MOST_PASSAGES) throw tooLarge();
   const mentions = mentionsOf(marks, isPicture).map((mention) => ({
     ...mention,

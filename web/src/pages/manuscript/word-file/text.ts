@@ -25,8 +25,11 @@ export const attributeOf = (element: Element | undefined, name: string): string 
 export const below = (element: Element | undefined, ...path: string[]): Element | undefined =>
   path.reduce((parent, name) => parent && childrenOf(parent, name)[0], element);
 
+/** Word also stores a character of the font Symbol as text, in Unicode's private use area. */
+const symbolOf = (character: string) => SYMBOLS[character.charCodeAt(0).toString(16).toUpperCase()] ?? character;
+
 function textOf(element: Element): string {
-  if (element.localName === 't') return element.textContent!;
+  if (element.localName === 't') return element.textContent!.replace(/[\uF020-\uF0FF]/g, symbolOf);
   if (element.localName === 'sym') return SYMBOLS[attributeOf(element, 'char')?.toUpperCase() ?? ''] ?? '\ufffd';
   return Object.hasOwn(CHARACTERS, element.localName) ? CHARACTERS[element.localName]! : '';
 }
