@@ -28,6 +28,9 @@ static const unsigned char diagnostic_starter[] = {
 static const unsigned char spline_starter[] = {
 #include "spline.R.inc"
 };
+static const unsigned char blank_starter[] = {
+#include "blank.R.inc"
+};
 static const unsigned char python_starter[] = {
 #include "cumulative.py.inc"
 };
@@ -53,6 +56,7 @@ struct evd_folder_file evd_folder_starter(enum evd_starter starter, struct evd_t
         [EVD_STARTER_DIAGNOSTIC] = EMBEDDED("analysis.R", diagnostic_starter),
         [EVD_STARTER_SPLINE] = EMBEDDED("analysis.R", spline_starter),
         [EVD_STARTER_PYTHON] = EMBEDDED("analysis.py", python_starter),
+        [EVD_STARTER_BLANK] = EMBEDDED("analysis.R", blank_starter),
     };
     assert((size_t)starter < EVD_COUNT_OF(starters));
     const struct evd_text placeholder = EVD_TEXT("{input}"), source = starters[starter].content;

@@ -10,13 +10,15 @@ struct evd_folder_file {
     struct evd_text content;
 };
 
-/* The diagnostic starter reads a form's results, the network's a network, and the others an analysis's rows. */
+/* The diagnostic starter reads a form's results, the network's a network, the blank one any input, and the others an
+ * analysis's rows. */
 enum evd_starter {
     EVD_STARTER_PAIRWISE,
     EVD_STARTER_NETWORK,
     EVD_STARTER_DIAGNOSTIC,
     EVD_STARTER_SPLINE,
     EVD_STARTER_PYTHON,
+    EVD_STARTER_BLANK,
 };
 
 #define EVD_FOLDER_HELPER_COUNT 3
