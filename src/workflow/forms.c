@@ -1,6 +1,7 @@
 #include "evidenced/workflow/forms.h"
 
 #include "evidenced/domain/forms/arm_size.h"
+#include "evidenced/domain/forms/measure.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/runtime/reader.h"
@@ -34,7 +35,7 @@ struct evd_outcome evd_form_refuse(struct evd_call *call, const struct evd_capac
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     evd_errors_init(errors, evd_call_arena(call));
     evd_definition_check(questions, count, errors);
-    if (errors->total == 0 && evd_questions_ask_arm_size(questions, count))
+    if (errors->total == 0 && evd_questions_measure(questions, count, EVD_MEASURES(ARM_SIZE) | EVD_MEASURES(SHAM)))
         return evd_call_require_level(call, EVD_LEVEL_SAFE_DEFAULTS);
     return evd_errors_outcome(errors);
 }

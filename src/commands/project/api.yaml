@@ -165,7 +165,7 @@ types:
     members: {id: The kind's id., name: Its name., description: What its form asks., kind: Its kind of question. Absent if it suits several., subjects: Who was studied. Absent if it suits any., usualFormat: Of a newly listed outcome. Absent if the form has no outcome tables., sections: The parts of its form.}
   template_section:
     description: A part of a form, which has its own questions or those of a template.
-    members: {title: Its heading., templateId: The template whose questions it has., questions: Its own questions., replacements: Questions that take the place of the template's with the same id., omitted: The ids of the template's questions that it leaves out., toolId: The appraisal tool whose items are its questions., unit: The question under which those repeat.}
+    members: {title: Its heading., templateId: The template whose questions it has., questions: Its own questions., replacements: Questions that take the place of the template's with the same id., additions: Questions that join the template's before its list of outcomes., omitted: The ids of the template's questions that it leaves out., toolId: The appraisal tool whose items are its questions., unit: The question under which those repeat.}
   catalogue_tool:
     description: An appraisal tool that the service ships. It has the tool's structure, with our own short labels and no cut-offs.
     members:

@@ -1,7 +1,9 @@
 #include "commands/project/templates.h"
 
 #include "evidenced/domain/appraisal_tools/catalogue.h"
+#include "evidenced/domain/forms/measure.h"
 #include "evidenced/records/json.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/forms.h"
 
 #include <assert.h>
@@ -68,8 +70,30 @@ const struct evd_form_template *evd_form_template_get(const struct evd_form_temp
     return &templates->items.items[at];
 }
 
+/* Returns how many questions are left. */
+static size_t remove_shams(struct evd_question *questions, size_t count) {
+    size_t kept = 0;
+    for (size_t i = 0; i < count; i++)
+        if (evd_question_measure(&questions[i]) != EVD_MEASURE_SHAM) questions[kept++] = questions[i];
+    return kept;
+}
+
+/* A form that asks for a sham is refused until the upgrade is activated. */
+static void keep_usable(const struct evd_form_templates *templates) {
+    for (size_t i = 0; i < templates->items.count; i++) {
+        struct evd_form_template *each = &templates->items.items[i];
+        each->questions.count = remove_shams(each->questions.items, each->questions.count);
+    }
+    for (size_t i = 0; i < templates->review_kinds.count; i++)
+        for (size_t at = 0; at < templates->review_kinds.items[i].sections.count; at++) {
+            struct evd_template_section *each = &templates->review_kinds.items[i].sections.items[at];
+            each->additions.count = remove_shams(each->additions.items, each->additions.count);
+        }
+}
+
 static void list_derive(struct evd_call *call) {
     const struct evd_form_templates *templates = evd_form_templates_load(evd_call_arena(call));
+    if (evd_call_level(call) < EVD_LEVEL_SAFE_DEFAULTS) keep_usable(templates);
     for (size_t i = 0; i < templates->items.count; i++) {
         struct evd_form_template *each = &templates->items.items[i];
         const struct evd_form_draft *draft = evd_form_draft_complete(

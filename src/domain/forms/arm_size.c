@@ -5,9 +5,7 @@
 #include "evidenced/records/list.h"
 
 bool evd_questions_ask_arm_size(const struct evd_question *questions, size_t count) {
-    for (size_t i = 0; i < count; i++)
-        if (evd_question_measure(&questions[i]) == EVD_MEASURE_ARM_SIZE) return true;
-    return false;
+    return evd_questions_measure(questions, count, EVD_MEASURES(ARM_SIZE));
 }
 
 bool evd_definition_asks_arm_size(const struct evd_definition *definition) {

@@ -71,6 +71,7 @@ static const struct {
 } rules[EVD_END_OF_measure] = {
     [EVD_MEASURE_ARM] = {.kinds = KIND(UNIT) | KIND(REFERENCE)},
     [EVD_MEASURE_CONTROL] = {.kinds = KIND(BOOLEAN) | KIND(REFERENCE)},
+    [EVD_MEASURE_SHAM] = {.kinds = KIND(REFERENCE)},
     [EVD_MEASURE_OUTCOME] = {.kinds = NAMES},
     [EVD_MEASURE_SUBGROUP] = {.kinds = NAMES},
     [EVD_MEASURE_TIME] = {.kinds = NAMES | NUMBERS},
@@ -122,6 +123,12 @@ static const struct {
 bool evd_measure_allows(enum evd_measure measure, enum evd_question_kind kind) {
     assert(measure < EVD_END_OF_measure);
     return (rules[measure].kinds & 1U << kind) != 0;
+}
+
+bool evd_questions_measure(const struct evd_question *questions, size_t count, uint64_t measures) {
+    for (size_t i = 0; i < count; i++)
+        if (evd_measure_is_in(evd_question_measure(&questions[i]), measures)) return true;
+    return false;
 }
 
 bool evd_measure_knows_option(enum evd_measure measure, struct evd_text id) {
@@ -192,13 +199,14 @@ static enum evd_error_code error_of(const struct check *check, uint32_t at) {
     uint32_t within = check->frames->within[at];
     bool is_spread = measure == EVD_MEASURE_SD || measure == EVD_MEASURE_SE;
     bool refers_to_arm = kind == EVD_QUESTION_REFERENCE &&
-                         evd_measure_is_in(measure, EVD_MEASURES(ARM) | EVD_MEASURES(CONTROL) |
+                         evd_measure_is_in(measure, EVD_MEASURES(ARM) | EVD_MEASURES(CONTROL) | EVD_MEASURES(SHAM) |
                                                         EVD_MEASURES(TREATMENT) | EVD_MEASURES(COMPARATOR));
     if (!evd_measure_allows(measure, kind)) return EVD_ERROR_MEASURE_NOT_ALLOWED;
     if (refers_to_arm && !lists_arms(check, evd_question_index_find(check->index, question->target)))
         return EVD_ERROR_MEASURE_TARGET_NOT_ARM;
     if (needs_arm(check, at) && !is_in_arm(check, at)) return EVD_ERROR_MEASURE_OUTSIDE_ARM;
-    if ((measure == EVD_MEASURE_CONTROL || measure == EVD_MEASURE_ARM_SIZE) && !lists_arms(check, within))
+    if (evd_measure_is_in(measure, EVD_MEASURES(CONTROL) | EVD_MEASURES(SHAM) | EVD_MEASURES(ARM_SIZE)) &&
+        !lists_arms(check, within))
         return EVD_ERROR_MEASURE_OUTSIDE_ARM;
     if (measure == EVD_MEASURE_LISTED_OUTCOME &&
         (within == EVD_NOT_THERE || check->index->questions[within].measures.value != EVD_MEASURE_OUTCOME))

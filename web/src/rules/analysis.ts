@@ -6,7 +6,13 @@ type Sorting = Schemas['ArmSorting'];
 type Method = Pick<Schemas['AnalysisDefinition'], 'measure'> & Partial<Schemas['AnalysisDefinition']>;
 
 /** A model with its variants, as one choice. */
-export type ModelChoice = Schemas['PoolingModel'] | 'mantelHaenszelRandom' | 'threeLevel' | 'correlated' | 'glmm';
+export type ModelChoice =
+  | Schemas['PoolingModel']
+  | 'mantelHaenszelRandom'
+  | 'threeLevel'
+  | 'resultsApart'
+  | 'correlated'
+  | 'glmm';
 
 /** The row with this id, which can be the type of a reported estimate. */
 export const measureWithId = (id: unknown) => EFFECT_MEASURES.find((each) => each.id === id);
@@ -17,11 +23,15 @@ export const measureOf = (definition: Method): EffectMeasure =>
   EFFECT_MEASURES.find(({ flag }) => flag && definition[flag]) ?? measureWithId(definition.measure)!;
 
 export function modelOf(definition: Method): ModelChoice {
-  if (definition.threeLevel) return definition.rowCorrelation === undefined ? 'threeLevel' : 'correlated';
+  if (definition.threeLevel && definition.rowCorrelation !== undefined) return 'correlated';
+  if (definition.threeLevel) return definition.resultsApart ? 'resultsApart' : 'threeLevel';
   if (definition.mantelHaenszelRandom) return 'mantelHaenszelRandom';
   if (definition.glmm && (definition.model ?? 'reml') === 'reml') return 'glmm';
   return definition.model ?? (measureOf(definition).strata === 'peto' ? 'inverseVariance' : 'reml');
 }
+
+/** Is its `hartungKnapp` only the t distribution, with Wald's standard error? */
+export const hasPlainT = (model: ModelChoice) => ['glmm', 'threeLevel', 'resultsApart'].includes(model);
 
 export const isProportion = ({ source }: EffectMeasure) => source === 'proportion';
 

@@ -27,6 +27,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
     isOfOneSide: false,
   },
   {
@@ -55,6 +56,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
     isOfOneSide: false,
   },
   {
@@ -83,6 +85,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
     isOfOneSide: false,
   },
   {
@@ -111,6 +114,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
     isOfOneSide: false,
   },
   {
@@ -139,6 +143,7 @@ export const EFFECT_MEASURES = [
     hasUnit: true,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
     isOfOneSide: false,
   },
   {
@@ -167,6 +172,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: "Hedges' g",
     isStandardised: true,
+    isNormalised: false,
     isOfOneSide: false,
   },
   {
@@ -195,6 +201,36 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
+    isOfOneSide: false,
+  },
+  {
+    id: 'NMD',
+    stored: 'NMD',
+    name: 'normalised mean difference',
+    heading: 'NMD (%)',
+    label: 'Normalised mean difference',
+    abbreviation: 'NMD',
+    metafor: 'GEN',
+    noEffect: '0',
+    source: 'continuous',
+    kind: 'means',
+    scale: 'linear',
+    strata: 'inverseVariance',
+    correction: undefined,
+    assumption: undefined,
+    hasComparator: true,
+    isRatio: false,
+    isEstimateType: false,
+    isOfOdds: false,
+    isHintScale: false,
+    flag: undefined,
+    mayBePercent: false,
+    changeScores: 'mixed',
+    hasUnit: false,
+    estimator: undefined,
+    isStandardised: false,
+    isNormalised: true,
     isOfOneSide: false,
   },
   {
@@ -223,6 +259,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
     isOfOneSide: false,
   },
   {
@@ -251,6 +288,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
     isOfOneSide: false,
   },
   {
@@ -279,6 +317,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
     isOfOneSide: false,
   },
   {
@@ -307,6 +346,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
     isOfOneSide: false,
   },
   {
@@ -335,6 +375,7 @@ export const EFFECT_MEASURES = [
     hasUnit: true,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
     isOfOneSide: false,
   },
   {
@@ -363,6 +404,7 @@ export const EFFECT_MEASURES = [
     hasUnit: true,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
     isOfOneSide: true,
   },
   {
@@ -391,6 +433,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isNormalised: false,
     isOfOneSide: false,
   },
 ] as const;

@@ -7,6 +7,7 @@ export const MODELS: Record<ModelChoice, string> = {
   mantelHaenszelRandom: 'Random effects (Mantel-Haenszel)',
   glmm: 'Random effects (GLMM)',
   threeLevel: 'Three levels: experiments within studies',
+  resultsApart: 'Three levels: several effects, on different participants',
   correlated: 'Correlated rows: several outcomes, times or doses',
   inverseVariance: 'Common effect (inverse variance)',
   mantelHaenszel: 'Common effect (Mantel-Haenszel)',

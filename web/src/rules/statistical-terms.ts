@@ -1,5 +1,5 @@
 // Statistical terms in plain words.
-import type { ModelChoice } from './analysis';
+import { hasPlainT, type ModelChoice } from './analysis';
 
 export const TERMS = {
   REML:
@@ -22,11 +22,11 @@ export type Term = keyof typeof TERMS;
 
 /** The terms that the methods of a model and its interval use. */
 export function methodTerms(model: ModelChoice, hartungKnapp?: boolean): Term[] {
-  const usesReml = model === 'reml' || model === 'threeLevel' || model === 'correlated';
+  const usesReml = ['reml', 'threeLevel', 'resultsApart', 'correlated'].includes(model);
   const isOrdinary = !hartungKnapp && model !== 'correlated';
   const terms: (Term | false)[] = [
     usesReml && 'REML',
-    isOrdinary ? 'Wald' : model !== 'glmm' && model !== 'correlated' && 'Hartung-Knapp',
+    isOrdinary ? 'Wald' : !hasPlainT(model) && model !== 'correlated' && 'Hartung-Knapp',
   ];
   return terms.filter((term) => term !== false);
 }

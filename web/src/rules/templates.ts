@@ -28,11 +28,12 @@ type Section = Schemas['TemplateSection'];
 export type Scope = Pick<Schemas['ReviewKind'], 'kind' | 'subjects'>;
 
 function sectionQuestions(templates: Templates, section: Section): QuestionInput[] {
-  const { templateId, questions = [], replacements = [], omitted = [] } = section;
+  const { templateId, questions = [], replacements = [], additions = [], omitted = [] } = section;
   if (!templateId) return questions;
   return templateOf(templates, templateId)
     .questions.filter(({ id }) => !omitted.includes(id))
-    .map((question) => replacements.find(({ id }) => id === question.id) ?? question);
+    .map((question) => replacements.find(({ id }) => id === question.id) ?? question)
+    .flatMap((question) => (question.measures === 'outcome' ? [...additions, question] : [question]));
 }
 
 const judgesBias = ({ questions = [] }: Section) => questions.some(({ measures }) => measures === 'biasDomain');

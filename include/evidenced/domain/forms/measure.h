@@ -34,6 +34,9 @@ static inline bool evd_measure_is_in(enum evd_measure measure, uint64_t set) {
 /** May a question of this kind measure it? A split question counts as a unit. */
 bool evd_measure_allows(enum evd_measure measure, enum evd_question_kind kind);
 
+/** Does any of them measure one of this set? */
+bool evd_questions_measure(const struct evd_question *questions, size_t count, uint64_t measures);
+
 /** Is this one of the option ids that the effect table reads for the measure? Most measures have none. */
 bool evd_measure_knows_option(enum evd_measure measure, struct evd_text id);
 

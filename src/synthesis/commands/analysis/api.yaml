@@ -259,6 +259,12 @@ types:
     members:
       studyId: The study. Absent for all studies without an entry, unless their scale runs the other way. A study with scales of both directions gives it for the one on which lower is better.
       better: "`lower` if less pain is printed as −8, and `higher` if it is printed as an improvement of 8."
+  healthy_value:
+    description: What a healthy subject scores, for a normalised mean difference without a sham's mean.
+    members:
+      studyId: The study. Absent for all studies without an entry.
+      unit: The unit or scale of the results that it applies to. Absent for results without one.
+      value: A decimal.
   listed_subgroup:
     description: A subgroup that the definition names.
     members:
@@ -341,7 +347,7 @@ types:
       scales: Other units and scales.
       score: An SMD pools only these, by default final scores. A mean difference prefers them where a study has both.
       model: A new analysis that names none gets that of the review's methods. Absent means `reml`.
-      hartungKnapp: Use the Hartung-Knapp interval instead of Wald's. With `glmm`, use the t distribution.
+      hartungKnapp: Use the Hartung-Knapp interval instead of Wald's. With `glmm` or `threeLevel`, use the t distribution.
       smallStudyTests: Give the funnel plot and its tests from three studies instead of ten.
       experimentsApart: Give each independent experiment of a paper a row.
       subgroupQuestionId: Form subgroups by this question about the study, the experiment, the arm or the result, by the year, or by an appraisal's total.
@@ -363,6 +369,9 @@ types:
       mantelHaenszelRandom: Take Q around the Mantel-Haenszel estimate, which RevMan calls "M-H, Random". Needs the model `derSimonianLaird`.
       glmm: Pool a proportion or a rate in a generalised linear mixed model of the counts, in place of REML. A new analysis of proportions that names no model gets it. Any other `model`, and `threeLevel`, overrule it.
       threeLevel: Nest the rows within their studies. Needs the model `reml` and `experimentsApart`.
+      resultsApart: >-
+        Gives each outcome, time, scale and dose a row, as results on different participants. A shared control is divided. Needs
+        `threeLevel` and no `rowCorrelation`. An update that only removes the correlation gets it.
       rowCorrelation: >-
         Gives each outcome, time, scale and dose a row, with cluster-robust intervals. It is the assumed correlation of rows that share
         participants, from 0 to 0.9. Needs `threeLevel`.
@@ -375,6 +384,8 @@ types:
       freemanTukey: Pool proportions by the double arcsine, to continue a published review.
       conventions: By default `metafor`.
       moderators: Adds a meta-regression on these questions, from the form's `moderators` and `year`, and the `appraisalTotals` of `biasFormId`.
+      logModerators: Those of `moderators` whose natural logarithm is fitted. A row whose answer is not above 0 is left out of the regression.
+      healthyValues: For the measure `NMD`. A sham's mean comes first.
       subgroupsWithin: Form subgroups within the studies, so that one study may have a row in each.
       subgroups: The subgroups that come first, in this order. Others follow under their own names.
       onlyListedSubgroups: Leave out the subgroups that `subgroups` does not list.
@@ -412,7 +423,7 @@ types:
   analysis_source:
     description: One reported result that a row uses.
     members:
-      part: "`intervention`, `comparator`, or `effect` for a reported estimate."
+      part: "`intervention`, `comparator`, `sham`, or `effect` for a reported estimate."
       arm: The name of its arm.
       result: Its outcome, time and subgroup.
       shownAs: The same without a time that is not stated. Absent in a version saved before 0.9.0.

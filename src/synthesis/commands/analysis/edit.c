@@ -68,6 +68,9 @@ static void identify(struct evd_call *call, struct edit *edit) {
     edit->replaced = stored == NULL ? NULL : stored->definition;
     edit->definition = evd_definition_identify(edit->definition, edit->replaced, naming);
     if (edit->base_version == 0) complete_new(call, edit, naming);
+    if (edit->replaced != NULL && evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS)
+        evd_definition_keep_rows(edit->definition, edit->replaced,
+                                 evd_json_members_given(call->body, "definition", arena));
 }
 
 static void edit_read(struct evd_call *call, struct edit request) {

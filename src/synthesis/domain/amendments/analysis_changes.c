@@ -76,14 +76,14 @@ static void copy_aspect(struct evd_analysis_definition *to, const struct evd_ana
     case COMPARISON: COPY(intervention), COPY(comparator); break;
     case OUTCOMES: COPY(form), COPY(outcomes); break;
     case TIMES: COPY(times), COPY(window); break;
-    case MEASURE: COPY(measure), COPY(ratio_of_means), COPY(single_mean); break;
+    case MEASURE: COPY(measure), COPY(ratio_of_means), COPY(single_mean), COPY(healthy_values); break;
     case SCORES: COPY(score); break;
     case TRANSFORMATION: COPY(freeman_tukey); break;
     case MODEL:
         COPY(model), COPY(peto), COPY(mantel_haenszel_random), COPY(three_level), COPY(glmm), COPY(conventions);
         break;
     case CORRELATION: COPY(row_correlation); break;
-    case ROWS: COPY(experiments_apart), COPY(shared_control); break;
+    case ROWS: COPY(experiments_apart), COPY(results_apart), COPY(shared_control); break;
     case INTERVAL: COPY(hartung_knapp); break;
     case PREDICTION: COPY(prediction); break;
     case ASYMMETRY: COPY(asymmetry_test); break;
@@ -92,7 +92,7 @@ static void copy_aspect(struct evd_analysis_definition *to, const struct evd_ana
         COPY(subgroup_question), COPY(subgroups_by_bias), COPY(subgroups_within), COPY(subgroups),
             COPY(only_listed_subgroups);
         break;
-    case MODERATORS: COPY(moderators); break;
+    case MODERATORS: COPY(moderators), COPY(log_moderators); break;
     case CONVERSIONS: COPY(conversions); break;
     case STUDIES: COPY(without_high_risk), COPY(critical_risk), COPY(exclusions), COPY(restrictions); break;
     case ASPECT_COUNT: break;

@@ -1,5 +1,6 @@
 #include "synthesis/domain/amendments/setting_lines.h"
 
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
@@ -75,8 +76,11 @@ static void add_moderators(struct evd_lines *out, const struct evd_analysis_defi
         subgroups.items[i] = evd_names_join(
             each->name, ": ", has_range ? evd_range_words(each->from, each->to, arena) : EVD_TEXT(""), arena);
     }
-    for (size_t i = 0; i < moderators.count; i++)
+    for (size_t i = 0; i < moderators.count; i++) {
         moderators.items[i] = evd_question_name(names, definition, definition->moderators.items[i], arena);
+        if (evd_texts_contain(definition->log_moderators, definition->moderators.items[i]))
+            moderators.items[i] = evd_text_print(arena, "ln(" EVD_TEXT_FMT ")", EVD_TEXT_ARG(moderators.items[i]));
+    }
     evd_lines_add(out, "Subgroups: ", grouping_of(definition, names, arena));
     add_list(out, "Listed subgroups: ", subgroups);
     if (definition->only_listed_subgroups) add_line(out, "Other subgroups: ", "left out");
@@ -103,11 +107,16 @@ static void add_measure(struct evd_lines *out, const struct evd_analysis_definit
         add_line(out,
                  "Scores: ", definition->score.value == EVD_SCORE_CHANGE ? "changes from baseline" : "final scores");
     if (definition->freeman_tukey) add_line(out, "Transformation: ", "Freeman-Tukey");
+    for (size_t i = 0; i < definition->healthy_values.count; i++) {
+        const struct evd_healthy_value *each = &definition->healthy_values.items[i];
+        evd_lines_add(out, evd_uuid_is_nil(each->study) ? "Healthy value: " : "A study's healthy value: ",
+                      evd_names_join(each->value, " ", each->unit, out->text.arena));
+    }
     add_conversions(out, definition->conversions);
 }
 
 static const char *row_unit(const struct evd_analysis_definition *definition) {
-    if (evd_meta_model_info(evd_analysis_model(definition))->is_correlated) return "one for each result";
+    if (evd_analysis_has_row_per_result(definition)) return "one for each result";
     return definition->experiments_apart ? "one for each experiment" : "one for each study";
 }
 

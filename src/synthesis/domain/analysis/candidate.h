@@ -70,7 +70,7 @@ struct evd_candidate {
     struct evd_candidate_member *members, *last_member;
     const struct evd_study_arm *stratum; /* the control that tells its experiment from others in the list, or NULL */
     bool spans_study;                    /* its participants may be any of the study's */
-    bool is_correlated;                  /* as the rules are */
+    bool has_row_per_result;             /* as the rules have */
     const struct evd_study_arm *dose;    /* then its only treated arm, or NULL if that is not known */
     bool has_other_doses;                /* it is one of several that share their control's result */
     evd_uuid study;
@@ -88,6 +88,7 @@ struct evd_candidate {
     struct evd_term participants; /* empty for everybody */
     struct evd_text missing_arms; /* of the two interventions, that it has no numbers for */
     evd_uuid missing_arm_keys;    /* a digest of theirs */
+    const struct evd_study_result *sham; /* of a normalised measure; NULL if the healthy value is a stated one */
     struct evd_obstacle obstacle;
     struct evd_meta_data data;
     unsigned conversions;            /* a set of evd_meta_conversion */

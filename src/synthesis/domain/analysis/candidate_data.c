@@ -2,6 +2,7 @@
 #include "evidenced/records/keys.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/conversion/candidates.h"
+#include "synthesis/domain/selection/healthy_mean.h"
 
 #include <assert.h>
 #include <math.h>
@@ -311,6 +312,10 @@ static struct evd_obstacle align_change(struct evd_candidate *candidate, const s
 }
 
 static struct evd_obstacle align_direction(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    if (rules->measure->is_normalised) { /* towards the healthy mean is positive, whichever way the scale runs */
+        candidate->data.is_change = candidate->first->score == EVD_SCORE_CHANGE;
+        return plain(EVD_POOLED);
+    }
     candidate->is_opposed =
         keeps_own_direction(candidate, rules) && evd_subgroup_is_opposed(rules, candidate->study, candidate->first);
     if ((candidate->conversions & EVD_CONVERTS_MEASURES) != 0) return evd_candidate_align_sign(candidate, rules);
@@ -328,18 +333,10 @@ static struct evd_obstacle check_effect(struct evd_candidate *candidate, const s
 }
 
 void evd_candidate_derive(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
-    static struct evd_obstacle (*const steps[])(struct evd_candidate *,
-                                                const struct evd_analysis_rules *) = {check_time,
-                                                                                      check_kind,
-                                                                                      check_score,
-                                                                                      evd_candidate_take_sides,
-                                                                                      evd_candidate_complete,
-                                                                                      check_members,
-                                                                                      take_numbers,
-                                                                                      evd_candidate_convert,
-                                                                                      convert_unit,
-                                                                                      align_direction,
-                                                                                      check_effect};
+    static struct evd_obstacle (*const steps[])(struct evd_candidate *, const struct evd_analysis_rules *) = {
+        check_time,      check_kind,   check_score,           evd_candidate_take_sides,        evd_candidate_complete,
+        check_members,   take_numbers, evd_candidate_convert, evd_candidate_take_healthy_mean, convert_unit,
+        align_direction, check_effect};
     assert(candidate->members != NULL);
     for (size_t i = 0; i < EVD_COUNT_OF(steps) && candidate->obstacle.reason == EVD_POOLED; i++)
         candidate->obstacle = steps[i](candidate, rules);

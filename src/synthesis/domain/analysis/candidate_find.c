@@ -219,7 +219,7 @@ static void add_result(struct search *search, const struct evd_study_result *res
     struct evd_candidate_member member = evd_candidate_member_of(result);
     struct evd_candidate wanted = {.first = result,
                                    .spans_study = result->arm == NULL || search->placed.arms == NULL,
-                                   .is_correlated = rules->is_correlated,
+                                   .has_row_per_result = rules->has_row_per_result,
                                    .study = search->study->id,
                                    .of_study = search->study,
                                    .time = time,
@@ -332,7 +332,7 @@ static void find_missing_arms(const struct search *search, struct evd_candidate 
         if (uses_descriptions(search->rules))
             is_missing &= evd_uuid_map_get(&search->set_aside, key_of_arm(candidate->subject, arm)) == NULL;
         if (is_missing && placement->side == EVD_SIDE_COMPARATOR && !placement->is_apart &&
-            search->rules->is_correlated)
+            search->rules->has_row_per_result)
             is_missing = !is_in_other_effect(search, candidate, arm);
         if (!is_missing) continue;
         candidate->missing_arms = evd_names_join(candidate->missing_arms, ", ", arm->name.name, search->rules->arena);
@@ -418,7 +418,7 @@ static struct evd_candidates find_all(const struct evd_analysis_rules *rules, co
         if (!is_other_experiment(&search, search.found.items[i]) &&
             !serves_only_set_aside(&search, search.found.items[i]))
             kept.items[kept.count++] = search.found.items[i];
-    if (rules->is_correlated) kept = evd_candidates_by_dose(kept, &search.placed);
+    if (rules->has_row_per_result) kept = evd_candidates_by_dose(kept, &search.placed);
     if (kept.obstacle.reason != EVD_POOLED) return kept;
     const bool has_lower_scale = has_change_on_lower_scale(&search);
     for (size_t i = 0; i < kept.count; i++) {
@@ -428,7 +428,8 @@ static struct evd_candidates find_all(const struct evd_analysis_rules *rules, co
         candidate->description = (treated != NULL ? treated : candidate->first)->description;
         evd_candidate_describe(candidate, rules->arena);
         candidate->is_beside_lower_scale = has_lower_scale;
-        candidate->is_bare_twin = !rules->is_correlated && !uses_descriptions(rules) && was_repeat(candidate, kept);
+        candidate->is_bare_twin =
+            !rules->has_row_per_result && !uses_descriptions(rules) && was_repeat(candidate, kept);
         const bool is_left_out = rules->definition->critical_risk.value == EVD_CRITICAL_LEFT_OUT &&
                                  !isinf(candidate->rank) && evd_candidate_is_critical(rules, candidate);
         evd_candidate_derive(candidate, rules);
@@ -447,7 +448,8 @@ static struct evd_candidates find_all(const struct evd_analysis_rules *rules, co
 struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules, const struct evd_study_data *study,
                                           const struct evd_uuid_map *subgroups) {
     const struct evd_analysis_choice *choice = evd_analysis_choice_of(rules->definition, study->id);
-    if (!rules->is_correlated || choice == NULL) return find_all(rules, study, subgroups, rules->is_correlated);
+    if (!rules->has_row_per_result || choice == NULL)
+        return find_all(rules, study, subgroups, rules->has_row_per_result);
     const struct evd_candidates twins = find_all(rules, study, subgroups, false);
     for (size_t i = 0; i < twins.count; i++)
         if (twins.items[i]->has_twin && evd_candidate_was_chosen_undescribed(twins.items[i], choice, rules->arena))

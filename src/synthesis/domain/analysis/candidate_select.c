@@ -3,6 +3,7 @@
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/results/vocabulary.h"
+#include "synthesis/domain/selection/healthy_mean.h"
 
 #include <assert.h>
 #include <math.h>
@@ -46,7 +47,7 @@ static bool may_be_one_arm(const struct evd_study_arm *a, const struct evd_study
 bool evd_candidates_compete(const struct evd_candidate *a, const struct evd_candidate *b) {
     const bool is_alike =
         evd_uuid_equal(a->subject, b->subject) || may_be_one_variant(a->first->variant, b->first->variant);
-    const bool may_be_one_effect = !a->is_correlated || isinf(a->rank) || isinf(b->rank) ||
+    const bool may_be_one_effect = !a->has_row_per_result || isinf(a->rank) || isinf(b->rank) ||
                                    (is_alike && share_measurement(a, b) && may_be_one_arm(a->dose, b->dose));
     return may_be_one_effect && evd_candidates_overlap(a, b);
 }
@@ -273,7 +274,7 @@ static void note_subgroups(const struct evd_candidate *candidate, struct evd_can
 int evd_candidate_change_sign(const struct evd_candidate *candidate) {
     const double treated = candidate->data.intervention.mean,
                  control = candidate->measure->is_of_one_side ? treated : candidate->data.comparator.mean;
-    if (!candidate->data.is_change || treated * control <= 0) return 0;
+    if (!candidate->data.is_change || candidate->measure->is_normalised || treated * control <= 0) return 0;
     return (treated > 0) != (candidate->data.is_reversed != candidate->is_opposed) ? 1 : -1;
 }
 
@@ -313,6 +314,7 @@ static void note_selected(const struct evd_candidate *candidate, struct evd_cand
     evd_analysis_study_note(study, candidate->conversion_note, arena);
     note_covariates(candidate, study, arena);
     note_controls(candidate, study, arena);
+    evd_candidate_note_deficit(candidate, rules, study);
     for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next) {
         note_renamed(each->result->arm, rules, study);
         note_renamed(each->result->comparator, rules, study);

@@ -81,6 +81,7 @@ static void add_arm(struct evd_sha256_running *running, const struct evd_form_da
     take_text(running, &arm.experiment.term.name);
     take_outer(running, &arm.experiment);
     take_arm(running, study, &arm.control);
+    take_arm(running, study, &arm.sham);
     take_arm(running, study, &arm.original);
     for (size_t i = 0; i < arm.identity.count; i++) {
         add_text(running, arm.identity.names[i].term.name);

@@ -87,7 +87,8 @@ int evd_converted_direction(const struct evd_analysis_rules *rules, const struct
 
 static bool has_own_directions(const struct evd_analysis_rules *rules) {
     int within = rules->definition->subgroups_within.value;
-    return rules->better != 0 && !rules->is_correlated && (within == EVD_WITHIN_OUTCOME || within == EVD_WITHIN_SCALE);
+    return rules->better != 0 && !rules->has_row_per_result &&
+           (within == EVD_WITHIN_OUTCOME || within == EVD_WITHIN_SCALE);
 }
 
 bool evd_subgroup_is_opposed(const struct evd_analysis_rules *rules, evd_uuid study,
@@ -150,6 +151,10 @@ static void index_directions(struct evd_analysis_rules *rules, const struct evd_
 }
 
 void evd_analysis_rules_add_directions(struct evd_analysis_rules *rules) {
+    if (rules->measure->is_normalised) {
+        rules->better = EVD_BENEFIT_HIGHER;
+        return;
+    }
     if (counts_events(rules->measure)) find_event(rules);
     if (rules->better == 0) rules->better = first_direction(rules, rules->form);
     if (rules->better == 0 && rules->event.value != 0) rules->better = evd_direction_of_event(rules->event.value);

@@ -129,6 +129,9 @@ static void copy_arms(struct copying *copying) {
             arm->is_control = value->boolean;
         if (evd_element_measured(element, EVD_MEASURE_CONTROL, EVD_ANSWER_TEXTS, &value) == 1)
             arm->control = referenced_arm(copying, value);
+        struct evd_study_arm *sham = arm_of(copying, evd_element_sham(elements, element));
+        if (sham != NULL) sham->is_sham = true;
+        arm->sham = sham;
     }
 }
 
@@ -146,7 +149,7 @@ static const struct evd_study_arm *implied_arm(const struct copying *copying, bo
     const struct evd_study_arm *found = NULL;
     size_t count = 0;
     for (size_t i = 0; i < study->arm_count; i++) {
-        if (study->arms[i].is_control != is_control) continue;
+        if (study->arms[i].is_control != is_control || study->arms[i].is_sham) continue;
         found = &study->arms[i];
         if (found->list == EVD_UNNAMED_ARMS) return found;
         count++;

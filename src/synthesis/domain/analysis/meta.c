@@ -71,7 +71,12 @@ static struct evd_meta_q_test test_by_regression(const struct evd_meta_result *r
         const struct evd_meta_subgroup *subgroup = &result->subgroups[table->results[i].subgroup];
         values[i] = (struct evd_meta_value){.is_present = !subgroup->is_unstated, .choice = subgroup->name};
     }
-    const struct evd_meta_regression regression = evd_meta_regress_on(table, false, values, arena);
+    /* As in two levels, the test is Wald's whatever the interval. */
+    struct evd_meta_settings by_wald = *table->settings;
+    struct evd_meta_table tested = *table;
+    by_wald.is_hartung_knapp = false;
+    tested.settings = &by_wald;
+    const struct evd_meta_regression regression = evd_meta_regress_on(&tested, false, values, arena);
     return regression.status == EVD_META_REGRESSION_FITTED ? regression.joint : evd_meta_q_test_of(0, 0);
 }
 
@@ -166,6 +171,12 @@ static struct evd_meta_result analyse(struct evd_meta_settings settings, const s
     result.settings.omits_leave_one_out |= result.is_too_large_to_leave_out;
     if (settings.has_subgroups) add_subgroups(&result, &shown, arena);
     if (asked->is_nested && !asked->is_correlated) drop_unused_level(&result);
+    if (result.is_level_dropped && settings.is_hartung_knapp) { /* in two levels, its t interval is Hartung-Knapp's */
+        settings.model = EVD_META_REML;
+        result = analyse(settings, rows, count, arena);
+        result.is_level_dropped = true;
+        return result;
+    }
     if (settings.has_subgroups && !settings.omits_subgroup_test && settings.totals != EVD_META_NO_TOTALS)
         result.subgroup_test = evd_meta_model_of(&result.settings)->is_nested
                                    ? test_by_regression(&result, &shown, arena)

@@ -154,6 +154,11 @@ static struct evd_meta_effect compare_means(const struct evd_meta_data *data, en
     if (measure == EVD_META_MEAN) return (struct evd_meta_effect){.estimate = a->mean, .variance = a_variance};
     if (measure == EVD_META_MD)
         return (struct evd_meta_effect){.estimate = a->mean - b->mean, .variance = a_variance + b_variance};
+    if (measure == EVD_META_NMD) {
+        const double percent = 100 / (b->mean - data->healthy_mean); /* infinite without a deficit, and so unusable */
+        return (struct evd_meta_effect){.estimate = (b->mean - a->mean) * percent + 0.0, /* never a negative zero */
+                                        .variance = (a_variance + b_variance) * percent * percent};
+    }
     assert(measure == EVD_META_ROM);
     if (a->mean <= 0 || b->mean <= 0) return (struct evd_meta_effect){.estimability = EVD_META_MEAN_NOT_POSITIVE};
     return (struct evd_meta_effect){.estimate = log(a->mean / b->mean),

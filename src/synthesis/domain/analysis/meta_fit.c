@@ -295,13 +295,15 @@ static enum evd_meta_status pool_inverse_variance(const struct evd_meta_table *t
     const struct evd_meta_model_info *model = evd_meta_model_info(method.model);
     if (model->is_correlated ? df > 0 : model->is_nested && has_levels(fit)) {
         if (!pool_nested(table, method.near, fit)) return EVD_META_NOT_CONVERGED;
+        fit->is_hartung_knapp = method.is_hartung_knapp;
     } else {
         if (model->is_random && df > 0 && !estimate_tau2(table, method, fit)) return EVD_META_NOT_CONVERGED;
         struct evd_meta_sums sums = fit->tau2 > 0 ? evd_meta_sample_sums(sample, fit->tau2) : common;
         fit->estimate = sums.mean;
         fit->wald_se = sqrt(1 / sums.weight);
-        fit->is_hartung_knapp = method.is_hartung_knapp && common.q > EVD_META_NEGLIGIBLE_Q;
-        fit->se = fit->wald_se * (fit->is_hartung_knapp ? sqrt(sums.q / df) : 1);
+        fit->is_hartung_knapp =
+            method.is_hartung_knapp && (model->has_plain_t ? df > 0 : common.q > EVD_META_NEGLIGIBLE_Q);
+        fit->se = fit->wald_se * (fit->is_hartung_knapp && !model->has_plain_t ? sqrt(sums.q / df) : 1);
     }
     fit->i2 = fit->has_tau2 ? 100 * fit->tau2 / (fit->tau2 + df / common.trace) : i2_of(fit->heterogeneity);
     return EVD_META_FITTED;

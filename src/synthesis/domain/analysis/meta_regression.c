@@ -206,8 +206,9 @@ static bool fit_model(struct regression *regression) {
     result->tau2 = variances.within + variances.between;
     result->tau2_within_studies = has_levels ? variances.within : 0;
     result->tau2_between_studies = variances.between;
-    result->is_hartung_knapp = settings->is_hartung_knapp && q > EVD_META_NEGLIGIBLE_Q && fit->q > 0;
-    regression->inflation = result->is_hartung_knapp ? fit->q / (double)df : 1;
+    result->is_hartung_knapp =
+        settings->is_hartung_knapp && (model->has_plain_t || (q > EVD_META_NEGLIGIBLE_Q && fit->q > 0));
+    regression->inflation = result->is_hartung_knapp && !model->has_plain_t ? fit->q / (double)df : 1;
     regression->critical = result->is_hartung_knapp ? evd_t_critical_value(0.95, (int64_t)df) : EVD_META_Z_95;
     result->is_narrower_than_wald = regression->critical * sqrt(regression->inflation) < EVD_META_Z_95;
     if (!model->is_correlated) return true;

@@ -104,7 +104,10 @@ bool evd_analysis_has_ranges(const struct evd_analysis_definition *definition) {
 }
 
 int evd_analysis_level(const struct evd_analysis_definition *definition) {
-    return definition->critical_risk.value != 0 ? EVD_LEVEL_SAFE_DEFAULTS : EVD_RECORDS_FLOOR;
+    const bool is_new = definition->critical_risk.value != 0 || definition->measure.value == EVD_EFFECT_NMD ||
+                        definition->healthy_values.count > 0 || definition->log_moderators.count > 0 ||
+                        definition->results_apart || (definition->three_level && definition->hartung_knapp);
+    return is_new ? EVD_LEVEL_SAFE_DEFAULTS : EVD_RECORDS_FLOOR;
 }
 
 void evd_analysis_definition_keep_usable(struct evd_analysis_definition *definition, int level) {

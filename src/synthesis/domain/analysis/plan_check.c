@@ -2,6 +2,7 @@
 #include "domain/forms/answer_bound.h"
 #include "evidenced/base/array.h"
 #include "evidenced/domain/error_codes.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
@@ -157,6 +158,23 @@ static void check_lists(const struct evd_analysis_definition *definition, struct
             note_item(errors, "/definition/moderators", i, "This question is listed twice.");
 }
 
+static void check_logarithms(const struct evd_analysis_definition *definition, struct evd_errors *errors) {
+    for (size_t i = 0; i < definition->log_moderators.count; i++)
+        if (!evd_texts_contain(definition->moderators, definition->log_moderators.items[i]))
+            note_item(errors, "/definition/logModerators", i, "This question is not among the moderators.");
+}
+
+static void check_healthy_values(const struct evd_analysis_definition *definition, struct evd_errors *errors) {
+    struct evd_uuid_map seen = evd_uuid_map_of(errors->arena, definition->healthy_values.count);
+    for (size_t i = 0; i < definition->healthy_values.count; i++) {
+        const struct evd_healthy_value *each = &definition->healthy_values.items[i];
+        if (!evd_uuid_map_add(&seen, evd_assignment_key(each->study, evd_term_of(each->unit, errors->arena))))
+            note_item(errors, "/definition/healthyValues", i, "This study and unit are listed twice.");
+        if (!evd_decimal_is_valid(each->value))
+            note_item(errors, "/definition/healthyValues", i, "A healthy value is a number, such as 0 or 85.5.");
+    }
+}
+
 /* NULL if it has none. Whether the form has its question can change, so the result says that. */
 static const char *fault_of_restriction(const struct evd_analysis_restriction *restriction) {
     if (restriction->from.size_bytes > 0 || restriction->to.size_bytes > 0) {
@@ -227,7 +245,7 @@ static void check_model(const struct evd_analysis_definition *definition, struct
         {definition->hartung_knapp && is_common, "hartungKnapp", "The Hartung-Knapp interval needs random effects."},
         {definition->peto && !measure->is_of_odds, "peto", "Peto's method pools odds ratios only."},
         {definition->peto && is_mantel_haenszel, "peto", "Choose Peto's method or Mantel-Haenszel, not both."},
-        {definition->ratio_of_means && measure->kind != EVD_META_MEANS, "ratioOfMeans",
+        {definition->ratio_of_means && (measure->kind != EVD_META_MEANS || measure->is_normalised), "ratioOfMeans",
          "A ratio of means needs the measure MD or SMD."},
         {definition->ratio_of_means && definition->score.value == EVD_SCORE_CHANGE, "ratioOfMeans",
          "A ratio of means needs final scores."},
@@ -235,8 +253,10 @@ static void check_model(const struct evd_analysis_definition *definition, struct
          "singleMean", "The mean of one group needs the measure MD, and no ratio of means."},
         {definition->three_level && (model != EVD_POOLING_REML || !definition->experiments_apart), "threeLevel",
          "Three levels need the model REML, and a row for each experiment."},
-        {definition->three_level && definition->hartung_knapp, "hartungKnapp",
-         "The Hartung-Knapp interval is not offered for three levels."},
+        {definition->results_apart && (!definition->three_level || definition->row_correlation.size_bytes > 0),
+         "resultsApart", "Independent rows for each result need three levels, and no correlation."},
+        {definition->results_apart && definition->shared_control.value != 0, "sharedControl",
+         "With a row for each result, a shared control is always divided."},
         {definition->glmm && !evd_meta_measure_allows_glmm(measure), "glmm",
          "A GLMM pools proportions and rates only."},
         {definition->freeman_tukey && !evd_meta_measure_is_proportion(measure), "freemanTukey",
@@ -255,6 +275,7 @@ static void check_correlation(const struct evd_analysis_definition *definition, 
     const struct evd_input_rule rules[] = {
         {!is_allowed, "rowCorrelation", "The correlation is a number from 0 to 0.9, such as 0.5."},
         {!definition->three_level, "rowCorrelation", "Correlated rows need three levels."},
+        {definition->hartung_knapp, "hartungKnapp", "Correlated rows have a cluster-robust interval."},
         {definition->shared_control.value != 0, "sharedControl",
          "Correlated rows keep a shared control whole, so it is neither divided nor combined."},
     };
@@ -311,6 +332,8 @@ void evd_analysis_definition_check(const struct evd_analysis_definition *definit
     check_correlation(definition, errors);
     check_layout(definition, errors);
     check_lists(definition, errors);
+    check_logarithms(definition, errors);
+    check_healthy_values(definition, errors);
     check_restrictions(definition, errors);
     check_subgroups(definition, errors);
     evd_conversions_check(definition->conversions, errors);

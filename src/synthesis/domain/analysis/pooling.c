@@ -297,7 +297,7 @@ static void take_rows(const struct run *run) {
     pooling->unit = run->rules.measure->has_unit && !rows->has_other_unit ? definition->unit : EVD_TEXT("");
     pooling->outcome = rows->outcome;
     for (size_t i = 0; rows->count == 0 && i < definition->outcomes.count; i++)
-        pooling->outcome = evd_names_join(pooling->outcome, run->rules.is_correlated ? " and " : " or ",
+        pooling->outcome = evd_names_join(pooling->outcome, run->rules.has_row_per_result ? " and " : " or ",
                                           definition->outcomes.items[i], run->rules.arena);
     const struct evd_texts columns =
         evd_risk_columns(run->bias_form, rows->items, rows->count, rows->total_items, rows->total_count);
@@ -320,10 +320,15 @@ static const struct evd_meta_moderator *moderators_of(const struct run *run) {
         EVD_NEW_ARRAY(run->rules.arena, struct evd_meta_moderator, run->rows.question_count);
     for (size_t i = 0; i < run->rows.question_count; i++) {
         const struct evd_moderator_question *question = &run->rules.moderators.items[run->rows.questions[i]];
-        moderators[i] = (struct evd_meta_moderator){.name = question->label,
-                                                    .is_numeric = question->is_numeric,
-                                                    .choices = question->choices.items,
-                                                    .choice_count = question->choices.count};
+        const bool is_logarithm = evd_moderator_takes_logarithm(run->rules.definition, question);
+        moderators[i] =
+            (struct evd_meta_moderator){.name = is_logarithm ? evd_text_print(run->rules.arena, "ln(" EVD_TEXT_FMT ")",
+                                                                              EVD_TEXT_ARG(question->label))
+                                                             : question->label,
+                                        .is_logarithm = is_logarithm,
+                                        .is_numeric = question->is_numeric,
+                                        .choices = question->choices.items,
+                                        .choice_count = question->choices.count};
     }
     return moderators;
 }
@@ -336,6 +341,7 @@ static struct evd_meta_settings settings_of(const struct run *run, const struct 
         .model = evd_analysis_model(definition),
         .conventions = definition->conventions.value == EVD_CONVENTIONS_REVMAN5 ? EVD_META_REVMAN_5 : EVD_META_METAFOR,
         .is_hartung_knapp = definition->hartung_knapp,
+        .has_row_per_result = run->rules.has_row_per_result && !run->rules.is_correlated,
         .correlation =
             run->rules.is_correlated ? fabs(evd_result_number(definition->row_correlation, run->rules.arena)) : 0,
         .predicts_by_t = definition->prediction.value == EVD_PREDICTION_T,

@@ -144,9 +144,7 @@ static void add_comparisons(struct survey *survey, const struct evd_form_data *f
     }
     assert(arm != NULL);
     for (const struct evd_study_arm *other = study->arms; other < study->arms + study->arm_count; other++)
-        if (arm->control != NULL ? other == arm->control
-                                 : !arm->is_control && other->is_control && other->list == arm->list)
-            add_comparison(survey, form, study, result, other);
+        if (evd_study_arm_has_control(arm, other)) add_comparison(survey, form, study, result, other);
 }
 
 /* Under the review's own names. */

@@ -16,7 +16,7 @@ struct evd_analysis_definition evd_definition_with_methods(const struct evd_anal
                      ? evd_name_of(EVD_POOLING_INVERSE_VARIANCE)
                      : methods->model;
     next.hartung_knapp = methods->hartung_knapp;
-    next.mantel_haenszel_random = next.three_level = false;
+    next.mantel_haenszel_random = next.three_level = next.results_apart = false;
     /* The methods cannot name the GLMM, so their REML stands for both. */
     next.glmm = evd_analysis_model(definition) == EVD_META_GLMM && methods->model.value == EVD_POOLING_REML;
     next.row_correlation = (struct evd_text){0};

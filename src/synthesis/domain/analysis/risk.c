@@ -11,7 +11,7 @@ static bool is_pooled(const struct evd_analysis_rules *rules, evd_uuid study, st
         return false;
     const struct evd_name_index *sorting = &rules->names.outcomes;
     /* Otherwise the analysis's outcomes are names of one thing. */
-    bool is_by_outcome = rules->is_correlated || rules->definition->subgroups_within.value == EVD_WITHIN_OUTCOME;
+    bool is_by_outcome = rules->has_row_per_result || rules->definition->subgroups_within.value == EVD_WITHIN_OUTCOME;
     for (size_t i = 0; i < pooled.count; i++) {
         const struct evd_candidate *each = pooled.items[i];
         if (time != NULL && !evd_terms_equal(time->term, each->time.term)) continue;

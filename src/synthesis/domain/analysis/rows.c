@@ -103,6 +103,9 @@ static const struct evd_meta_value *moderators_of(const struct evd_analysis_rows
         values[i] = question->is_of_study ? value_of(evd_study_trait(&rows->rules->moderators, source->study, at).name,
                                                      question->is_numeric, arena)
                                           : shared_value(source, at, question, arena);
+        if (!evd_moderator_takes_logarithm(rows->rules->definition, question)) continue;
+        values[i].is_present &= values[i].number > 0;
+        values[i].number = values[i].is_present ? log(values[i].number) : 0;
     }
     return values;
 }
@@ -144,6 +147,8 @@ static void add_results(struct evd_pooled_row *detail, const struct source *sour
         const struct evd_text covariates = source->items[i]->first->adjusted_for;
         if (!evd_text_equal(covariates, detail->adjusted_for))
             detail->adjusted_for = evd_names_join(detail->adjusted_for, "; ", covariates, arena);
+        if (source->items[i]->sham != NULL)
+            *EVD_ARRAY_APPEND(arena, detail->results, detail->result_count) = source->items[i]->sham->order;
         for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next) {
             *EVD_ARRAY_APPEND(arena, detail->results, detail->result_count) = each->result->order;
             if (each->baseline != NULL)
@@ -209,13 +214,14 @@ static struct evd_meta_row row_of(const struct evd_analysis_rows *rows, const st
     return evd_meta_rows_combine(experiments, source->count, arena);
 }
 
-/* `result` is the member's own, or one that its change is calculated from. Accepts NULL. */
+/* `result` is the member's own, one that its change is calculated from, or the sham's. Accepts NULL. */
 static void add_source(struct evd_analysis_row *view, const struct evd_candidate_member *member,
                        const struct evd_study_result *result, const struct evd_candidate *of, struct evd_arena *arena) {
     if (result == NULL) return;
     const char *side = member->side == EVD_SIDE_INTERVENTION ? "intervention" : "comparator";
+    if (result == of->sham) side = "sham";
     const struct evd_text timed = evd_names_join(result->outcome.name, ", ", result->time.name, arena);
-    const bool is_own = result == member->result;
+    const bool is_own = result == member->result || result == of->sham;
     *EVD_LIST_APPEND(arena, view->sources) =
         (struct evd_analysis_source){.part = evd_text_from(result->type == EVD_RESULT_ESTIMATE ? "effect" : side),
                                      .arm = result->arm == NULL ? ((struct evd_text){0}) : result->arm->name.name,
@@ -241,6 +247,7 @@ static struct evd_analysis_row view_of(const struct evd_meta_row *row, const str
             add_source(&view, each, each->result, source->items[i], arena);
             add_source(&view, each, each->baseline, source->items[i], arena);
             add_source(&view, each, each->final, source->items[i], arena);
+            if (each->next == NULL) add_source(&view, each, source->items[i]->sham, source->items[i], arena);
         }
     return view;
 }
@@ -260,7 +267,7 @@ static void note_subject(struct evd_analysis_rows *rows, const struct source *so
                 .term;
         rows->has_other_unit |= source->items[i]->has_other_unit;
         if (!evd_uuid_map_add(&rows->outcomes, outcome.key)) continue;
-        rows->outcome = evd_names_join(rows->outcome, rows->rules->is_correlated ? " and " : " or ", outcome.name,
+        rows->outcome = evd_names_join(rows->outcome, rows->rules->has_row_per_result ? " and " : " or ", outcome.name,
                                        rows->rules->arena);
     }
 }
@@ -296,7 +303,7 @@ static struct source source_at(const struct evd_analysis_rows *rows, struct sour
     study.items = &selected.items[first];
     study.count = rows->rules->definition->experiments_apart ? 1 : selected.count;
     struct evd_text name = only_participants(rows, &study);
-    if (rows->rules->is_correlated)
+    if (rows->rules->has_row_per_result)
         name = evd_correlated_row_name(study.items[0], study.subgroup_terms, study.study_terms, name, rows->rules,
                                        &study.label_has_time);
     else if (study.count < selected.count)
@@ -330,13 +337,13 @@ static void add_row(struct evd_analysis_rows *rows, const struct source *source,
 }
 
 static const struct evd_row_terms *terms_of(const struct evd_analysis_rows *rows, struct evd_candidates selected) {
-    return rows->rules->is_correlated ? evd_row_terms_of_subgroup(selected, rows->rules->arena) : NULL;
+    return rows->rules->has_row_per_result ? evd_row_terms_of_subgroup(selected, rows->rules->arena) : NULL;
 }
 
 void evd_analysis_rows_add(struct evd_analysis_rows *rows, const struct evd_study_data *study, struct evd_risk risk,
                            const struct evd_study_parts *parts) {
     struct source whole = {.study = study, .risk = risk, .label = study->label}, source;
-    if (rows->rules->is_correlated) whole.study_terms = evd_row_terms_of_study(parts, rows->rules->arena);
+    if (rows->rules->has_row_per_result) whole.study_terms = evd_row_terms_of_study(parts, rows->rules->arena);
     const size_t first = rows->count;
     for (const struct evd_study_part *part = parts->items; part < parts->items + parts->count; part++) {
         whole.subgroup_terms = terms_of(rows, part->selected);

@@ -378,6 +378,12 @@ static void index_lists(struct evd_analysis_rules *rules) {
     for (size_t i = 0; i < definition->scales.count; i++)
         evd_uuid_map_put(&rules->scales, evd_term_of(definition->scales.items[i].unit, rules->arena).key,
                          &definition->scales.items[i]);
+    rules->healthy_values = evd_uuid_map_of(rules->arena, definition->healthy_values.count);
+    for (size_t i = 0; i < definition->healthy_values.count; i++) {
+        struct evd_healthy_value *each = &definition->healthy_values.items[i];
+        evd_uuid_map_put(&rules->healthy_values, evd_assignment_key(each->study, evd_term_of(each->unit, rules->arena)),
+                         each);
+    }
     rules->bias_results = evd_uuid_map_of(rules->arena, definition->bias_results.count);
     for (size_t i = 0; i < definition->bias_results.count; i++)
         evd_uuid_map_put(&rules->bias_results, evd_term_of(definition->bias_results.items[i], rules->arena).key,
@@ -442,6 +448,7 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
                                        .measure = evd_analysis_measure(definition),
                                        .conversions = evd_conversion_choices_of(definition->conversions, arena),
                                        .moderators = evd_moderators_of(definition, form, bias_form, arena),
+                                       .has_row_per_result = evd_analysis_has_row_per_result(definition),
                                        .is_correlated =
                                            evd_meta_model_info(evd_analysis_model(definition))->is_correlated,
                                        .better = definition->better.value,

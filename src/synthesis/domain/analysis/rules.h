@@ -2,6 +2,7 @@
 #ifndef SYNTHESIS_DOMAIN_ANALYSIS_RULES_H
 #define SYNTHESIS_DOMAIN_ANALYSIS_RULES_H
 
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/form_data.h"
 #include "evidenced/synthesis/domain/analysis/meta_row.h"
@@ -28,6 +29,7 @@ struct evd_analysis_rules {
     struct evd_sorted_arms arms;
     /* To the items of the sorting and the definition. Outcomes and times have the keys of the review's own names. */
     struct evd_uuid_map outcomes, times, scales, changes, signs, subgroups, bias_results, namesakes;
+    struct evd_uuid_map healthy_values; /* by evd_assignment_key of study and unit */
     struct evd_uuid_map directions; /* of subgroups by outcome or scale: to the benefit_direction of their results */
     struct evd_term unit;
     struct evd_term *named_outcomes; /* parallel to the definition's outcomes */
@@ -43,7 +45,8 @@ struct evd_analysis_rules {
     size_t question;          /* the one of them that forms the subgroups */
     struct evd_texts options; /* of that question, in the order that the form gives them */
     bool is_question_numeric;
-    bool is_correlated; /* an experiment gives a row for each outcome, time, scale and dose */
+    bool has_row_per_result; /* an experiment gives a row for each outcome, time, scale and dose */
+    bool is_correlated;      /* and the model allows for the participants that these share */
     enum evd_split split;
     struct evd_restrictions restrictions;
     struct evd_conversion_choices conversions;
@@ -64,6 +67,12 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
 /** Does a question about each result form the subgroups? */
 static inline bool evd_analysis_splits_by_description(const struct evd_analysis_rules *rules) {
     return rules->split == EVD_SPLIT_RESULTS && rules->question != EVD_NO_QUESTION;
+}
+
+/** A question that asks for no number has no logarithm. */
+static inline bool evd_moderator_takes_logarithm(const struct evd_analysis_definition *definition,
+                                                 const struct evd_moderator_question *question) {
+    return question->is_numeric && evd_texts_contain(definition->log_moderators, question->id);
 }
 
 /** As evd_review_sentence. Unstated subjects are participants, because an accepted finding is tied to its words. */

@@ -57,6 +57,49 @@ static enum evd_analysis_overlap separate(struct evd_candidate *candidate, const
     return worst;
 }
 
+/* Independent rows for each result. */
+
+/* A control's one result may stand beside several effects. */
+static bool share_control_result(const struct evd_candidate *a, const struct evd_candidate *b) {
+    for (const struct evd_candidate_member *own = a->members; own != NULL; own = own->next)
+        for (const struct evd_candidate_member *other = b->members; other != NULL; other = other->next)
+            if (own->side == EVD_SIDE_COMPARATOR && other->side == EVD_SIDE_COMPARATOR &&
+                own->result->comparator == NULL && own->result->element == other->result->element &&
+                evd_terms_equal(own->result->time, other->result->time))
+                return true;
+    return false;
+}
+
+/* Nothing but the outcome, time or scale tells them apart, so the same participants were measured again. */
+static bool is_measured_again(const struct evd_candidate *a, const struct evd_candidate *b) {
+    return a != b && a->dose == b->dose && evd_uuid_equal(a->first->variant, b->first->variant) &&
+           evd_terms_equal(a->first->subgroup.term, b->first->subgroup.term) && evd_candidates_overlap(a, b);
+}
+
+static void part_row(struct evd_candidate *candidate, const struct evd_study_parts *parts, bool *is_repeated) {
+    size_t share_count = 0;
+    for (const struct evd_study_part *other = parts->items; other < parts->items + parts->count; other++)
+        for (size_t i = 0; i < other->selected.count; i++) {
+            share_count += share_control_result(candidate, other->selected.items[i]);
+            *is_repeated |= is_measured_again(candidate, other->selected.items[i]);
+        }
+    if (share_count > 1) divide_control(candidate, share_count);
+}
+
+void evd_study_parts_make_independent(const struct evd_study_parts *parts, const struct evd_analysis_rules *rules,
+                                      struct evd_analysis_study *view) {
+    bool is_repeated = false;
+    for (const struct evd_study_part *part = parts->items; part < parts->items + parts->count; part++)
+        for (size_t i = 0; i < part->selected.count; i++)
+            part_row(part->selected.items[i], parts, &is_repeated);
+    if (is_repeated)
+        evd_analysis_study_warn(
+            view, "measuredAgain", evd_uuid_nil(), "Its rows are pooled as independent,",
+            evd_analysis_words(rules, "but one group has several outcomes or times. If they are the same {subjects}, "
+                                      "choose correlated rows"),
+            rules->arena);
+}
+
 /* Subgroups of participants. */
 
 /* Do some of them add up to the others, as men and women do to young and old? Equal sizes alone may be by design. */

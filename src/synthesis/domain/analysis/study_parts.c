@@ -193,6 +193,8 @@ struct evd_study_parts evd_study_parts_of(const struct evd_analysis_rules *rules
         return (struct evd_study_parts){0};
     }
     assert(division.parts.count > 0);
+    if (rules->has_row_per_result && !rules->is_correlated)
+        evd_study_parts_make_independent(&division.parts, rules, view);
     note_stale_choice(&division);
     return division.parts;
 }

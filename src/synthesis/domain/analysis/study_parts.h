@@ -26,4 +26,8 @@ struct evd_study_parts evd_study_parts_of(const struct evd_analysis_rules *rules
 void evd_study_parts_separate(struct evd_study_parts *parts, struct evd_candidates everybody,
                               const struct evd_analysis_rules *rules, struct evd_analysis_study *view);
 
+/** For a row per result without a correlation: divides each shared control, and warns of a group that is in several. */
+void evd_study_parts_make_independent(const struct evd_study_parts *parts, const struct evd_analysis_rules *rules,
+                                      struct evd_analysis_study *view);
+
 #endif

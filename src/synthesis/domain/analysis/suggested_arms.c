@@ -194,7 +194,8 @@ static const struct sided_arm *sided_arms(const struct evd_review_data *data, st
             for (size_t i = 0; i < study->arm_count; i++)
                 controls += study->arms[i].is_control;
             for (size_t i = 0; controls > 0 && controls < study->arm_count && i < study->arm_count; i++)
-                *EVD_ARRAY_APPEND(arena, found, count) = (struct sided_arm){study->id, &study->arms[i]};
+                if (!study->arms[i].is_sham)
+                    *EVD_ARRAY_APPEND(arena, found, count) = (struct sided_arm){study->id, &study->arms[i]};
         }
     *ret_count = count;
     return found;

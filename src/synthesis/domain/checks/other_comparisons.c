@@ -31,10 +31,8 @@ static bool has_control(const struct evd_analysis_rules *rules, const struct evd
     const struct evd_study_arm *arm = result->arm;
     if (arm == NULL || !is_analysed(rules, study->id, arm)) return false;
     if (result->comparator != NULL) return is_analysed(rules, study->id, result->comparator);
-    if (arm->control != NULL) return is_analysed(rules, study->id, arm->control);
     for (const struct evd_study_arm *other = study->arms; other < study->arms + study->arm_count; other++)
-        if (!arm->is_control && other->is_control && other->list == arm->list && is_analysed(rules, study->id, other))
-            return true;
+        if (evd_study_arm_has_control(arm, other) && is_analysed(rules, study->id, other)) return true;
     return false;
 }
 

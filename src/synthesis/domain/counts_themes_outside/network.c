@@ -90,8 +90,8 @@ static void take_row(const struct run *run, const struct evd_pooling *pooling, e
 static struct evd_analysis_definition definition_of(const struct evd_analysis_definition *stored) {
     struct evd_analysis_definition definition = *stored;
     definition.totals = evd_name_of(EVD_TOTALS_NONE);
-    definition.moderators.count = 0;
-    definition.peto = definition.experiments_apart = definition.three_level = false;
+    definition.moderators.count = definition.log_moderators.count = 0;
+    definition.peto = definition.experiments_apart = definition.three_level = definition.results_apart = false;
     return definition;
 }
 

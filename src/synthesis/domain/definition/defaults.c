@@ -12,7 +12,8 @@ static bool omits(struct evd_texts given, const char *member) {
 /* Several members name the model together, so it gets a default only if none of them is set. */
 static bool names_model(const struct evd_analysis_definition *definition) {
     return definition->model.value != 0 || definition->peto || definition->mantel_haenszel_random ||
-           definition->three_level || definition->glmm || definition->row_correlation.size_bytes > 0;
+           definition->three_level || definition->results_apart || definition->glmm ||
+           definition->row_correlation.size_bytes > 0;
 }
 
 static bool has_random_effects(const struct evd_analysis_definition *definition) {
@@ -78,4 +79,10 @@ struct evd_analysis_definition evd_definition_with_defaults(const struct evd_ana
                                  ? main_analysis->critical_risk
                                  : evd_name_of(EVD_CRITICAL_LEFT_OUT);
     return next;
+}
+
+void evd_definition_keep_rows(struct evd_analysis_definition *next, const struct evd_analysis_definition *stored,
+                              struct evd_texts given) {
+    if (stored->row_correlation.size_bytes > 0 && next->row_correlation.size_bytes == 0 && omits(given, "resultsApart"))
+        next->results_apart = next->three_level && next->shared_control.value == 0;
 }

@@ -88,6 +88,7 @@ static struct evd_absolute_effect converted(const struct evd_meta_measure_info *
         if (!is_assumed) break;
         return (struct evd_absolute_effect){.has_difference = true, .difference = linear(effect, assumed, 0)};
     case EVD_ASSUMES_NOTHING:
+        if (measure->is_normalised) return (struct evd_absolute_effect){.has_difference = true, .difference = effect};
         if (measure->kind != EVD_META_EVENTS) break;
         return (struct evd_absolute_effect){.has_intervention = true, .intervention = effect};
     }

@@ -25,6 +25,7 @@ static enum evd_quantity quantity_of(const struct evd_meta_result *result, int b
     bool has_only_changes = result->row_count > 0;
     for (size_t i = 0; i < result->row_count; i++)
         has_only_changes &= result->rows[i].data.is_change;
+    if (measure->is_normalised) return better == 0 ? EVD_QUANTITY_REVERSED : EVD_QUANTITY_OUTCOME;
     if (better == 0 && has_reversed_scale) return EVD_QUANTITY_REVERSED;
     if (measure->is_of_odds) return EVD_QUANTITY_ODDS;
     if (measure->kind == EVD_META_EVENTS) return EVD_QUANTITY_RISK;

@@ -342,6 +342,9 @@ static void add_effects(struct evd_evidence *evidence, struct evd_arena *arena) 
                                                                                     : control_median(evidence, arena);
         effects[0] = effect_at(evidence, mean, EVD_ABSOLUTE_GIVEN);
         evidence->unit = evidence->pooling->unit;
+    } else if (info->is_normalised) {
+        effects[0] = effect_at(evidence, NAN, EVD_ABSOLUTE_GIVEN);
+        evidence->unit = EVD_TEXT("percentage points of recovery");
     } else {
         effects[0] = effect_on_scale(evidence, arena);
         if (effects[0].obstacle == EVD_ABSOLUTE_GIVEN && row->scale != NULL) evidence->unit = row->scale->unit;

@@ -161,18 +161,24 @@ static const struct place *plain_arm_in(struct entry *entry, const struct place 
     return place;
 }
 
+/* Answers the arm's questions that refer to another arm as its control, or as its sham. */
+static void name_arm(struct entry *entry, const struct place *place, enum evd_measure measure, size_t other) {
+    const struct evd_imported_mapping *mapping = entry->mapping;
+    const struct place *named = plain_arm_in(entry, place->parent, place->unit, arm_at(entry, other));
+    for (size_t i = 0; named != NULL && i < mapping->measuring_count; i++) {
+        const struct evd_question *each = mapping->measuring[i].question;
+        if (mapping->measuring[i].within == place->unit && evd_question_measure(each) == measure &&
+            evd_text_equal(each->target, place->unit->id) && is_asked(entry, place, each))
+            (void)put(entry, place, each, reference_to(entry, named), EVD_TEXT(""));
+    }
+}
+
 static const struct place *arm_in(struct entry *entry, const struct place *parent, const struct evd_question *unit,
                                   const struct evd_imported_arm *arm) {
-    const struct evd_imported_mapping *mapping = entry->mapping;
     const struct place *place = plain_arm_in(entry, parent, unit, arm);
     if (arm == NULL || place == NULL) return NULL;
-    const struct place *control = plain_arm_in(entry, parent, unit, arm_at(entry, arm->control));
-    for (size_t i = 0; control != NULL && i < mapping->measuring_count; i++) {
-        const struct evd_question *each = mapping->measuring[i].question;
-        if (mapping->measuring[i].within == unit && evd_question_measure(each) == EVD_MEASURE_CONTROL &&
-            evd_text_equal(each->target, unit->id) && is_asked(entry, place, each))
-            (void)put(entry, place, each, reference_to(entry, control), EVD_TEXT(""));
-    }
+    name_arm(entry, place, EVD_MEASURE_CONTROL, arm->control);
+    if (arm->has_sham) name_arm(entry, place, EVD_MEASURE_SHAM, arm->sham);
     return place;
 }
 
@@ -446,6 +452,8 @@ static void add_description(struct entry *entry) {
     for (size_t i = 0; mapping->arms != NULL && i < study->arm_count && entry->answers.count <= EVD_LIMIT_PINS; i++) {
         const struct place *arm = arm_in(entry, &entry->root, mapping->arms, &study->arms[i]);
         if (arm != NULL) add_values(entry, arm, i);
+        if (study->arms[i].has_sham && mapping->first[EVD_MEASURE_SHAM] == NULL)
+            omit_value(entry, NULL, EVD_TEXT("sham"), study->arms[study->arms[i].sham].name);
     }
 }
 

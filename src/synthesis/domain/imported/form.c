@@ -239,13 +239,32 @@ static void add_row_questions(struct draft *draft, struct evd_text rows) {
                              .unit = rows});
 }
 
+static void add_sham(struct draft *draft, struct evd_text arms) {
+    const struct evd_imported_review *review = draft->review;
+    bool has_shams = false;
+    for (const struct evd_imported_study *study = review->studies; study < review->studies + review->study_count;
+         study++)
+        for (size_t i = 0; i < study->arm_count; i++)
+            has_shams |= study->arms[i].has_sham;
+    if (has_shams)
+        (void)add(draft, (struct evd_question){.id = EVD_TEXT("sham"),
+                                               .label = EVD_TEXT("Its sham"),
+                                               .help = EVD_TEXT("The healthy group, for a normalised mean difference."),
+                                               .kind = evd_name_of(EVD_QUESTION_REFERENCE),
+                                               .measures = evd_name_of(EVD_MEASURE_SHAM),
+                                               .target = arms,
+                                               .unit = arms});
+}
+
 /* Returns the id of the unit of outcomes. */
 static struct evd_text add_tables(struct draft *draft, const struct evd_question *tables, size_t count) {
     struct evd_text outcomes = {0}, arms = {0}, rows = {0};
     draft->section = EVD_TEXT("Arms and results");
     for (size_t i = 0; i < count; i++) {
-        if (evd_question_measure(&tables[i]) == EVD_MEASURE_OUTCOME && arms.size_bytes > 0)
+        if (evd_question_measure(&tables[i]) == EVD_MEASURE_OUTCOME && arms.size_bytes > 0) {
+            add_sham(draft, arms);
             add_characteristics(draft, EVD_DESCRIBES_ARM, arms);
+        }
         struct evd_question *question = add(draft, tables[i]);
         const enum evd_measure measure = evd_question_measure(question);
         if (measure == EVD_MEASURE_DESIGN) question->required = false; /* few files state it */
@@ -331,7 +350,7 @@ static void add_bias(struct draft *draft, struct evd_text outcomes) {
 
 struct evd_form_version evd_imported_form(const struct evd_imported_review *review, const struct evd_question *tables,
                                           size_t table_count, struct evd_arena *arena) {
-    const size_t most = review->characteristic_count + table_count + 3 + 2 * review->bias_domain_count;
+    const size_t most = review->characteristic_count + table_count + 4 + 2 * review->bias_domain_count;
     struct draft draft = {
         .review = review, .arena = arena, .questions = EVD_NEW_ARRAY(arena, struct evd_question, most)};
     assert(most <= EVD_LIMIT_QUESTIONS); /* the readers keep to EVD_IMPORTED_QUESTIONS */

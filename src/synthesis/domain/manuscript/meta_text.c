@@ -81,7 +81,8 @@ const char *evd_meta_levels(double between, double within, struct evd_arena *are
 const char *evd_meta_row_noun(const struct evd_meta_result *result, size_t count) {
     if (!evd_meta_measure_info(result->settings.measure)->has_comparator) return count == 1 ? "result" : "results";
     /* One comparison of groups may give several correlated rows. */
-    if (evd_meta_model_of(&result->settings)->is_correlated) return count == 1 ? "effect size" : "effect sizes";
+    if (evd_meta_model_of(&result->settings)->is_correlated || result->settings.has_row_per_result)
+        return count == 1 ? "effect size" : "effect sizes";
     return count == 1 ? "comparison" : "comparisons";
 }
 
@@ -284,5 +285,6 @@ size_t evd_meta_inputs(enum evd_meta_measure measure, const struct evd_meta_data
         ret_inputs[count] = inputs[count];
         if (data->kind != info->kind) ret_inputs[count].value = NAN;
     }
+    if (info->is_normalised) ret_inputs[count++] = (struct evd_meta_input){"m0i", data->healthy_mean};
     return count;
 }

@@ -5,6 +5,7 @@
 #include "evidenced/domain/studies/origin.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
+#include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
 #include "evidenced/synthesis/domain/manuscript/meta_correlated.h"
@@ -306,7 +307,7 @@ static bool takes_longest(const struct evd_analysis_definition *definition) {
     for (size_t i = 0; i < definition->times.count; i++)
         if (evd_follow_up_of(definition->times.items[i]).kind != EVD_FOLLOW_UP_UNKNOWN) return false;
     return window != NULL && window->from.size_bytes + window->to.size_bytes + window->preferred.size_bytes == 0 &&
-           definition->row_correlation.size_bytes == 0 && definition->subgroups_within.value != EVD_WITHIN_TIME;
+           !evd_analysis_has_row_per_result(definition) && definition->subgroups_within.value != EVD_WITHIN_TIME;
 }
 
 struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report *report,

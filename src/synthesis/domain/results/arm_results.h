@@ -31,4 +31,7 @@ bool evd_element_asks_if_control(const struct evd_effect_form *form, const struc
 size_t evd_element_measured(const struct evd_element *element, enum evd_measure measure, enum evd_answer_kind kind,
                             const struct evd_answer_value **ret_value);
 
+/** The one other arm that it names as its sham, or NULL. */
+const struct evd_element *evd_element_sham(const struct evd_elements *elements, const struct evd_element *arm);
+
 #endif

@@ -18,7 +18,7 @@ struct controls {
 
 /* Of one element. */
 struct role {
-    bool is_control, has_results;
+    bool is_control, is_sham, has_results;
     const struct evd_element *control;  /* that this arm is compared with */
     enum evd_omission_reason reason;    /* why it has none, unless it is a control */
     struct controls inner;              /* among its children */
@@ -53,7 +53,7 @@ static enum evd_omission_reason find_control(const struct pairing *pairing, cons
         role->control = named;
         return EVD_NOT_OMITTED;
     }
-    if (role->is_control) return EVD_OMITTED_NOT_COMPARED;
+    if (role->is_control || role->is_sham) return EVD_OMITTED_NOT_COMPARED;
     if (!evd_element_asks_if_control(pairing->form, arm)) return EVD_OMITTED_NO_CONTROL;
     if (evd_element_measured(arm, EVD_MEASURE_CONTROL, EVD_ANSWER_BOOLEAN, &value) != 1)
         return EVD_OMITTED_UNKNOWN_ROLE;
@@ -66,6 +66,10 @@ static enum evd_omission_reason find_control(const struct pairing *pairing, cons
 static void find_roles(const struct pairing *pairing, struct evd_arena *arena) {
     const struct evd_element *first = pairing->elements->items, *end = first + pairing->elements->count;
     for (const struct evd_element *arm = first; arm < end; arm++) {
+        const struct evd_element *sham = evd_element_sham(pairing->elements, arm);
+        if (sham != NULL) role_of(pairing, sham)->is_sham = true;
+    }
+    for (const struct evd_element *arm = first; arm < end; arm++) {
         if (!evd_element_is_arm(arm)) continue;
         struct role *role = role_of(pairing, arm), *parent = role_of(pairing, arm->parent);
         /* The elements of one question follow one another. */
@@ -73,7 +77,7 @@ static void find_roles(const struct pairing *pairing, struct evd_arena *arena) {
         role->peers = is_first ? EVD_NEW(arena, struct controls) : role_of(pairing, parent->last_arm)->peers;
         parent->last_arm = arm;
         role->is_control = evd_element_is_control(arm);
-        if (!role->is_control) continue;
+        if (!role->is_control || role->is_sham) continue;
         role->peers->last = parent->inner.last = arm;
         role->peers->count++;
         parent->inner.count++;

@@ -10,7 +10,7 @@ struct evd_placement *evd_placement_of(const struct evd_placements *placed, cons
 enum evd_side evd_arm_side(const struct evd_analysis_rules *rules, evd_uuid study, const struct evd_study_arm *arm) {
     const struct evd_analysis_definition *definition = rules->definition;
     const struct evd_arm_assignment *sorted = evd_study_arm_assignment(&rules->arms, study, arm);
-    if (sorted == NULL) return EVD_SIDE_UNSORTED;
+    if (sorted == NULL) return arm->is_sham ? EVD_SIDE_NEITHER : EVD_SIDE_UNSORTED;
     if (evd_text_equal(sorted->intervention, definition->intervention)) return EVD_SIDE_INTERVENTION;
     if (!rules->measure->has_comparator) return EVD_SIDE_NEITHER;
     return evd_text_equal(sorted->intervention, definition->comparator) ? EVD_SIDE_COMPARATOR : EVD_SIDE_NEITHER;
@@ -24,6 +24,18 @@ bool evd_placements_are_opposite(const struct evd_placement *a, const struct evd
     return evd_placement_is_compared(a) && evd_placement_is_compared(b) && a->side != b->side;
 }
 
+/* One paper's sham may have the name of another's control. It is never combined with the control of its own arms. */
+static void set_shams_aside(const struct evd_placements *placed) {
+    const struct evd_study_arm *arms = placed->study->arms;
+    for (size_t i = 0; i < placed->study->arm_count; i++) {
+        if (arms[i].sham == NULL || arms[i].is_sham || placed->arms[i].side == EVD_SIDE_NEITHER) continue;
+        struct evd_placement *sham = evd_placement_of(placed, arms[i].sham);
+        for (size_t at = 0; at < placed->study->arm_count && sham->side == EVD_SIDE_COMPARATOR; at++)
+            if (placed->arms[at].side == EVD_SIDE_COMPARATOR && !arms[at].is_sham && arms[at].list == arms[i].list)
+                sham->side = EVD_SIDE_NEITHER;
+    }
+}
+
 /*
  * One list of arms holds several experiments if they name different controls. A control and the arms that name it are
  * a stratum. A treatment that names no control joins the only stratum. A control that nobody names does not.
@@ -35,6 +47,7 @@ static void place_arms(const struct evd_placements *placed) {
     for (size_t i = 0; i < count; i++)
         of[i] = (struct evd_placement){.side = evd_arm_side(placed->rules, placed->study->id, &arms[i]),
                                        .stratum = arms[i].control};
+    set_shams_aside(placed);
     for (size_t i = 0; i < count; i++) {
         if (arms[i].control == NULL) continue;
         struct evd_placement *named = evd_placement_of(placed, arms[i].control);

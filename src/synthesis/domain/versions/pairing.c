@@ -149,6 +149,8 @@ static struct evd_analysis_definition *carry_definition(const struct evd_form_pa
     CARRY(to->exclusions, pairing, arena, SETTINGS(evd_analysis_exclusion, before->exclusions, after->exclusions));
     CARRY(to->choices, pairing, arena, SETTINGS(evd_analysis_choice, before->choices, after->choices));
     CARRY(to->changes, pairing, arena, SETTINGS(evd_change_direction, before->changes, after->changes));
+    CARRY(to->healthy_values, pairing, arena,
+          SETTINGS(evd_healthy_value, before->healthy_values, after->healthy_values));
     return to;
 }
 

@@ -44,11 +44,11 @@ static const char HAS_LEVELS[] =
     "}\n";
 
 static const char THREE_LEVEL[] =
-    "three_level <- function(x, design = matrix(1, nrow(x))) {\n"
-    "  if (!has_levels(x, design)) return(reml(x, \"z\", design))\n"
+    "three_level <- function(x, design = matrix(1, nrow(x)), test = \"z\") {\n"
+    "  if (!has_levels(x, design)) return(reml(x, if (nrow(x) > 1) test else \"z\", design))\n"
     "  fit <- function(start) {\n"
     "    try(rma.mv(yi, vi, mods = design, intercept = FALSE, random = ~ 1 | paper / row, data = x, slab = study,\n"
-    "               control = list(sigma2.init = start)), silent = TRUE)\n"
+    "               test = test, control = list(sigma2.init = start)), silent = TRUE)\n"
     "  }\n"
     "  small <- min(x$vi) / 10\n"
     "  large <- var(x$yi) + small\n"
@@ -172,13 +172,15 @@ static void write_pool(const struct evd_meta_script *script) {
     evd_buffer_print(script->out, "pool <- function(x%s%s) {\n", settings->is_hartung_knapp ? ", test = " : "",
                      settings->is_hartung_knapp ? adjusted_test(script) : "");
     if (script->has_raw && script->info->strata == EVD_STRATA_SUMMED) write_exact_total(script);
-    if (settings->is_hartung_knapp && !model->fits_counts)
+    if (settings->is_hartung_knapp && !model->has_plain_t)
         evd_buffer_print(
             script->out,
             "  if (with(x, sum((yi - weighted.mean(yi, 1 / vi))^2 / vi)) <= %g) test <- \"z\" # equal effects\n",
             EVD_META_NEGLIGIBLE_Q);
-    const char *fit =
-        EVD_META_PRINT(script->out->arena, "%s(x%s)", model->r_function, settings->is_hartung_knapp ? ", test" : "");
+    const char *fit = EVD_META_PRINT(script->out->arena, "%s(x%s)", model->r_function,
+                                     !settings->is_hartung_knapp ? ""
+                                     : model->is_nested          ? ", test = test"
+                                                                 : ", test");
     if (script->info->scale == EVD_META_DOUBLE_ARCSINE)
         evd_buffer_print(script->out, "  m <- %s\n  m$rows <- x$row\n  m\n}\n", fit);
     else
@@ -210,7 +212,10 @@ static void write_column(const struct evd_meta_script *script, size_t at) {
     if (!moderator->is_numeric)
         name = EVD_META_PRINT(arena, "%s: %s, against %s", name, evd_meta_name(coefficient->choice, "", arena),
                               evd_meta_name(coefficient->reference, "", arena));
-    evd_buffer_print(script->out, "design <- cbind(design, known$moderator%zu", coefficient->moderator + 1);
+    evd_buffer_print(script->out,
+                     moderator->is_logarithm ? "design <- cbind(design, log(known$moderator%zu)"
+                                             : "design <- cbind(design, known$moderator%zu",
+                     coefficient->moderator + 1);
     if (!moderator->is_numeric) evd_buffer_print(script->out, " == %zu", at);
     evd_meta_script_add(script, ")\ncolnames(design)[ncol(design)] <- ");
     evd_meta_script_add_string(script, evd_text_from(name));

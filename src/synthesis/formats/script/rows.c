@@ -89,6 +89,7 @@ static size_t first_beside(const struct evd_meta_result *result, const struct ev
 static double moderator_of(const struct evd_meta_result *result, const struct evd_meta_row *row, size_t moderator) {
     const struct evd_meta_value *value = row->moderators == NULL ? NULL : &row->moderators[moderator];
     if (value == NULL || !value->is_present) return NAN;
+    if (result->settings.moderators[moderator].is_logarithm) return exp(value->number); /* the script takes it again */
     if (result->settings.moderators[moderator].is_numeric) return value->number;
     for (size_t i = 1; i < result->regression->coefficient_count; i++) {
         const struct evd_meta_coefficient *coefficient = &result->regression->coefficients[i];
@@ -148,6 +149,13 @@ static void write_raw_effects(const struct evd_meta_script *script) {
                                     "rows$yi <- with(rows, (1 - 3 / (4 * n - 9)) * (m1i - m2i) /\n"
                                     "                      sqrt(((n1i - 1) * sd1i^2 + (n2i - 1) * sd2i^2) / (n - 2)))\n"
                                     "rows$vi <- with(rows, n / (n1i * n2i) + yi^2 / (2 * (n - 3.94)))\n");
+        return;
+    }
+    if (measure == EVD_META_NMD) {
+        evd_meta_script_add(script,
+                            "# The percentage of the control's distance from the healthy mean, m0i, that is removed.\n"
+                            "rows <- transform(raw, yi = 100 * (m2i - m1i) / (m2i - m0i),\n"
+                            "                  vi = (100 / (m2i - m0i))^2 * (sd1i^2 / n1i + sd2i^2 / n2i))\n");
         return;
     }
     if (measure == EVD_META_ROM) {

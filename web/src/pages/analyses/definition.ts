@@ -67,6 +67,7 @@ export const SETTINGS: Record<Setting, string> = {
   conversions: 'Conversions',
   mantelHaenszelRandom: 'Model',
   threeLevel: 'Model',
+  resultsApart: 'Model',
   glmm: 'Model',
   rowCorrelation: 'Correlation of rows that share participants',
   freemanTukey: 'Effect measure',
@@ -74,6 +75,8 @@ export const SETTINGS: Record<Setting, string> = {
   asymmetryTest: 'Test of the funnel plot',
   conventions: 'Formulas',
   moderators: 'Meta-regression',
+  logModerators: 'Meta-regression',
+  healthyValues: 'Healthy values',
   subgroupsWithin: 'Subgroups',
   subgroups: 'Subgroups',
   subgroupHeading: 'Subgroups',
@@ -111,6 +114,7 @@ export function modelChange(choice: ModelChoice, from?: Definition): Partial<Def
   const reset = {
     mantelHaenszelRandom: undefined,
     threeLevel: undefined,
+    resultsApart: undefined,
     glmm: undefined,
     rowCorrelation: undefined,
     // The levels set it. Without them, it would treat one study's rows as independent.
@@ -118,6 +122,7 @@ export function modelChange(choice: ModelChoice, from?: Definition): Partial<Def
   };
   if (choice === 'glmm') return { ...reset, model: 'reml', glmm: true };
   if (choice === 'threeLevel') return { ...reset, model: 'reml', threeLevel: true, experimentsApart: true };
+  if (choice === 'resultsApart') return { ...modelChange('threeLevel'), resultsApart: true };
   if (choice === 'correlated') return { ...modelChange('threeLevel'), rowCorrelation: '0.5' };
   if (choice === 'mantelHaenszelRandom') return { ...reset, model: 'derSimonianLaird', mantelHaenszelRandom: true };
   return { ...reset, model: choice };
@@ -125,7 +130,7 @@ export function modelChange(choice: ModelChoice, from?: Definition): Partial<Def
 
 export function allowsModel(definition: Definition, model: string): boolean {
   const { strata, hasComparator, kind, scale } = measureOf(definition);
-  if (scale === 'doubleArcsine' && ['glmm', 'threeLevel', 'correlated'].includes(model)) return false;
+  if (scale === 'doubleArcsine' && ['glmm', 'threeLevel', 'resultsApart', 'correlated'].includes(model)) return false;
   if (model === 'glmm') return !hasComparator && (kind === 'events' || kind === 'personTime');
   return !model.startsWith('mantelHaenszel') || strata === 'mantelHaenszel';
 }
@@ -135,11 +140,14 @@ const SUBSTITUTES: Partial<Record<ModelChoice, ModelChoice>> = {
   mantelHaenszelRandom: 'derSimonianLaird',
   glmm: 'reml',
   threeLevel: 'reml',
+  resultsApart: 'reml',
   correlated: 'reml',
 };
 
 export const allowsHartungKnapp = (definition: Definition) =>
-  ['reml', 'derSimonianLaird', 'mantelHaenszelRandom', 'glmm'].includes(modelOf(definition));
+  !['inverseVariance', 'mantelHaenszel', 'correlated'].includes(modelOf(definition));
+
+export const hasRowPerResult = (definition: Definition) => ['resultsApart', 'correlated'].includes(modelOf(definition));
 
 const SCALES: Record<EffectMeasure['scale'], string> = {
   linear: '',
@@ -187,7 +195,9 @@ export function applicable(input: Definition): Definition {
     ...(!allowsModel(input, model) && modelChange(SUBSTITUTES[model] ?? 'inverseVariance', input)),
     ...(measureOf(input).changeScores === 'refused' && { score: undefined }),
     ...(input.threeLevel && allowsModel(input, model) && { experimentsApart: true }),
-    ...(model === 'correlated' && { sharedControl: undefined }),
+    ...(hasRowPerResult(input) && { sharedControl: undefined }),
+    ...(!measureOf(input).isNormalised && { healthyValues: undefined }),
+    ...(input.logModerators && { logModerators: input.logModerators.filter((id) => input.moderators?.includes(id)) }),
     ...(!input.biasFormId && { subgroupsByBias: undefined, withoutHighRisk: undefined, biasResults: undefined }),
   };
   return {
@@ -235,6 +245,17 @@ export const changesChange = (
   changes: [...changes.filter((each) => each.studyId !== studyId), ...(better ? [{ studyId, better }] : [])],
 });
 
+/** States the healthy value of one unit in a study, or without `studyId` in all the others. No `value` removes it. */
+export function healthyChange(
+  { healthyValues = [] }: Definition,
+  { studyId, unit, value }: Partial<Schemas['HealthyValue']>,
+): Partial<Definition> {
+  const others = healthyValues.filter((each) => each.studyId !== studyId || !sameName(each.unit, unit));
+  return {
+    healthyValues: value ? [...others, { studyId, unit: unit || undefined, value: plainDecimal(value)! }] : others,
+  };
+}
+
 export const scaleOf = ({ scales }: Definition, unit?: string) => scales?.find((each) => sameName(each.unit, unit));
 
 export function scaleChange(definition: Definition, unit: string, change: Scale): Partial<Definition> {
@@ -266,7 +287,8 @@ export const changedSettings = (from: Definition, to: Definition) =>
 /** Settings that one choice sets, and that two people's changes must not mix. */
 const BUNDLES: Setting[][] = [
   ['measure', ...MEASURE_FLAGS],
-  ['model', 'mantelHaenszelRandom', 'threeLevel', 'glmm', 'rowCorrelation'],
+  ['model', 'mantelHaenszelRandom', 'threeLevel', 'resultsApart', 'glmm', 'rowCorrelation'],
+  ['moderators', 'logModerators'],
 ];
 const OF_UNIT: Setting[] = ['unit', 'better', 'scales'];
 const OF_GROUPING: Setting[] = [

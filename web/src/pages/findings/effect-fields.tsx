@@ -18,7 +18,9 @@ export function EffectFields({ analysis: { id, definition }, row, onChange }: Pr
   const subgroups = useGet('/analyses/{analysis}/result', { analysis: id }).value?.subgroups ?? [];
   const unit = hasScale(measure)
     ? (row.scale?.unit ?? (measure.isStandardised && 'standard deviations'))
-    : definition.unit;
+    : measure.isNormalised
+      ? 'percentage points'
+      : definition.unit;
   return (
     <>
       {(subgroups.length > 0 || row.subgroup) && (

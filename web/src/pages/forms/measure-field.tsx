@@ -15,6 +15,7 @@ const NUMBER: Kind[] = ['integer', 'decimal'];
 const MEASURES: Record<Measure, [string, Kind[]]> = {
   arm: ['The arm', ['unit', 'reference']],
   control: ['Which arm is the control', ['boolean', 'reference']],
+  sham: ['The arm’s sham, for a normalised mean difference', ['reference']],
   outcome: ['The outcome', ['unit', 'reference', 'choice', 'text']],
   time: ['The time point', ['unit', 'reference', 'choice', 'text', 'integer', 'decimal']],
   participants: ['The number of participants', NUMBER],

@@ -14,6 +14,7 @@ const MODELS: Record<ModelChoice, string> = {
   derSimonianLaird: 'Random effects',
   mantelHaenszelRandom: 'Random effects',
   threeLevel: 'Three levels',
+  resultsApart: 'Three levels',
   correlated: 'Correlated rows',
   glmm: 'Random effects',
   inverseVariance: 'Common effect',

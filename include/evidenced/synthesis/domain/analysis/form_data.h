@@ -36,9 +36,18 @@ struct evd_study_arm {
     size_t list;                          /* only arms of one list are compared */
     const struct evd_study_arm *control;  /* the one that it names, or NULL */
     const struct evd_study_arm *original; /* that RevMan's import made it a copy of, or NULL */
+    const struct evd_study_arm *sham;     /* the healthy arm that it names, or NULL */
     bool is_control;
+    bool is_sham;             /* another arm names it so */
     struct evd_trait *traits; /* its own answers to the form's `moderators`, and its experiment's; may be NULL */
 };
+
+/** Is `other` its control? That is the one it names, or else any control in its list. Being a sham implies neither
+ * role. */
+static inline bool evd_study_arm_has_control(const struct evd_study_arm *arm, const struct evd_study_arm *other) {
+    if (arm->control != NULL) return other == arm->control;
+    return !arm->is_control && !arm->is_sham && other->is_control && !other->is_sham && other->list == arm->list;
+}
 
 /** NULL: nobody has sorted it. */
 static inline const struct evd_arm_assignment *

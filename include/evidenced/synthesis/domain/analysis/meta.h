@@ -44,10 +44,11 @@ struct evd_meta_settings {
     enum evd_meta_measure measure;
     enum evd_meta_model model;
     enum evd_meta_conventions conventions;
-    bool is_hartung_knapp; /* random effects in two levels only. A GLMM takes just its t distribution */
-    double correlation;    /* in the correlated model, of the rows of one sample: 0 to 0.9 */
-    bool predicts_by_t;    /* from five studies. The correlated model always does */
-    bool has_subgroups;    /* rows with an empty subgroup then form one too */
+    bool is_hartung_knapp;   /* random effects only. A GLMM and three levels take just its t distribution */
+    bool has_row_per_result; /* in three levels without a correlation; it only changes words */
+    double correlation;      /* in the correlated model, of the rows of one sample: 0 to 0.9 */
+    bool predicts_by_t;      /* from five studies. The correlated model always does */
+    bool has_subgroups;      /* rows with an empty subgroup then form one too */
     enum evd_meta_totals totals;
     bool omits_subgroup_test; /* set it if subgroups share participants */
     bool omits_leave_one_out; /* no row's `without` is then fitted */

@@ -29,6 +29,7 @@ struct evd_meta_model_info {
     enum evd_meta_model regression_model; /* Mantel-Haenszel has none of its own */
 
     bool is_random, is_reml, is_mantel_haenszel;
+    bool has_plain_t;   /* its `t_interval` has Wald's standard error */
     bool is_nested;     /* it has a variance within studies, and one regression tests its subgroups */
     bool is_correlated; /* its intervals are cluster-robust, and it leaves out whole studies */
     bool fits_counts;   /* instead of effects, so its rows have no weights and no correction */

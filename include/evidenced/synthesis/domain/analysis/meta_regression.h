@@ -26,6 +26,7 @@ static inline bool evd_robust_df_is_reliable(double df) {
 struct evd_meta_moderator {
     struct evd_text name;
     bool is_numeric;
+    bool is_logarithm; /* the rows have the natural logarithm of the answer, and the name says so */
     /* Optional: the order of the choices. Others follow in the order of their rows. The first in use is the reference.
      */
     const struct evd_text *choices;

@@ -30,6 +30,7 @@ struct evd_meta_data {
     enum evd_meta_kind kind;
     struct evd_meta_arm intervention, comparator;
     double r;
+    double healthy_mean;    /* for a normalised measure: the sham's, or the stated value */
     double estimate, se;    /* on the analysis scale */
     bool is_reversed;       /* means and estimates only: the numbers are as reported, and the effect is negated */
     bool has_combined_arms; /* only marks the row */

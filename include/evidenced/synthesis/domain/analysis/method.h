@@ -18,6 +18,11 @@ const struct evd_meta_measure_info *evd_analysis_base_measure(const struct evd_a
 /** The model to fit. */
 enum evd_meta_model evd_analysis_model(const struct evd_analysis_definition *definition);
 
+/** Does each outcome, time, scale, treated arm and described result have a row of its own? */
+static inline bool evd_analysis_has_row_per_result(const struct evd_analysis_definition *definition) {
+    return definition->three_level && (definition->results_apart || definition->row_correlation.size_bytes > 0);
+}
+
 /** Its pooling_model, or the default that its flags imply. */
 int evd_analysis_base_model(const struct evd_analysis_definition *definition);
 

@@ -21,4 +21,8 @@ struct evd_analysis_definition evd_definition_with_defaults(const struct evd_ana
                                                             struct evd_texts given, struct evd_analysis_context context,
                                                             struct evd_arena *scratch);
 
+/** An update that only removes the correlation keeps a row for each result. `given` names the request's members. */
+void evd_definition_keep_rows(struct evd_analysis_definition *next, const struct evd_analysis_definition *stored,
+                              struct evd_texts given);
+
 #endif

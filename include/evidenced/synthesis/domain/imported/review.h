@@ -50,6 +50,8 @@ struct evd_imported_arm {
     struct evd_text name; /* distinct within its study */
     bool is_control;
     size_t control; /* its own control, where the study has several; otherwise EVD_IMPORTED_NONE */
+    bool has_sham;
+    size_t sham; /* the healthy arm that a normalised mean difference measures it against */
     /* The intervention that it belongs to, if that is not its name: "Placebo" for the arm "Placebo (2)". */
     struct evd_text intervention;
     struct evd_imported_value *values;

@@ -158,7 +158,7 @@ struct evd_meta_input {
     double value; /* NaN if the experiment has none */
 };
 
-enum { EVD_META_MAX_INPUTS = 6 };
+enum { EVD_META_MAX_INPUTS = 7 };
 
 /** The numbers from which the measure is computed. Their names and count depend only on the measure. */
 size_t evd_meta_inputs(enum evd_meta_measure measure, const struct evd_meta_data *data,

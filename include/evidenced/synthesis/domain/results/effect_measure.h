@@ -95,6 +95,7 @@ struct evd_meta_measure_info {
     bool is_of_odds;       /* not estimable if everybody had the event */
     bool has_unit;         /* its value depends on the outcome's unit, so other units need a factor */
     bool is_standardised;  /* in standard deviations, so it pools different scales */
+    bool is_normalised;    /* in percent of the control's distance from healthy subjects, so higher is always better */
     bool is_estimate_type; /* a reviewer can enter an estimate of it */
     bool may_be_percent;   /* papers print its estimate as a proportion or as a percentage */
     bool is_hint_scale;    /* hints compare the results of `source` by this measure */

@@ -134,11 +134,11 @@ static void write_shared_interval(const struct evd_meta_result *result, const st
     const struct evd_meta_model_info *info = evd_meta_model_info(model);
     if (info->is_correlated)
         EVD_SAY(out, "cluster-robust standard errors");
-    else if (info->fits_counts && is_hartung_knapp)
+    else if (info->has_plain_t && is_hartung_knapp)
         EVD_SAY(out, "the t distribution");
     else
         EVD_SAY(out, "the %s method", evd_meta_interval_name(model, is_hartung_knapp));
-    evd_meta_cite_here((is_hartung_knapp && !info->fits_counts ? EVD_WORK_BIT(HARTUNG_KNAPP) : 0) |
+    evd_meta_cite_here((is_hartung_knapp && !info->has_plain_t ? EVD_WORK_BIT(HARTUNG_KNAPP) : 0) |
                            (info->is_correlated ? EVD_WORK_BIT(ROBUST_VARIANCE) : 0),
                        out);
     EVD_APPEND(out, ".");

@@ -99,6 +99,8 @@ static void add_left_out(const struct writing *writing) {
 static const char *better_side_of(const struct writing *writing) {
     const struct evd_conclusion conclusion = evd_meta_conclusion(writing->report, writing->out->arena);
     if (evd_quantity_is_of_events(conclusion.quantity) || conclusion.subject.better == 0) return "";
+    if (evd_meta_measure_info(writing->report->result->settings.measure)->is_normalised)
+        return "percent of the deficit removed";
     const char *side = conclusion.subject.better == EVD_BENEFIT_HIGHER ? "higher" : "lower";
     return EVD_META_PRINT(writing->out->arena, "%s%s is better",
                           conclusion.quantity == EVD_QUANTITY_OUTCOME ? "scales aligned so that " : "", side);

@@ -18,7 +18,8 @@ export const isArmList = (tree: FormTree, unit: Question): boolean =>
   unit.measures === 'arm' &&
   (resultsUnit(tree, unit) !== undefined || tree.inside('').some((other) => nestsByOutcome(tree, other)));
 
-const isColumn = ({ question }: Node) => question.measures === 'control' || isNumeric(question);
+const isColumn = ({ question }: Node) =>
+  question.measures === 'control' || question.measures === 'sham' || isNumeric(question);
 
 export function Arms({ node, editor }: NodeProps) {
   const { form, readOnly } = editor;
@@ -41,10 +42,10 @@ export function Arms({ node, editor }: NodeProps) {
     makesNoCopies: Boolean(editor.comparison),
     nodes: children,
   }));
-  // With one control, there is no doubt what an arm is compared with.
+  // With one control, there is no doubt what an arm is compared with. A sham is a third arm.
   const isNeeded = (child: Node) =>
     child.question.kind !== 'reference' ||
-    controls.length > 1 ||
+    (child.question.measures === 'sham' ? elements.length > 2 : controls.length > 1) ||
     Boolean(child.answer) ||
     needsAttention(editor, child);
   const isBlankSize = (child: Node) => readOnly && isArmSize(child.question) && !child.answer;

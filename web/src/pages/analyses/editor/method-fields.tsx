@@ -23,6 +23,7 @@ export function MethodFields({ definition, onChange }: FieldsProps) {
           <small>Each outcome, time and dose gets a row. The total is also given at 0.2 and 0.8.</small>
         </div>
       )}
+      {model === 'resultsApart' && <small>Each outcome, time and dose gets a row. A shared control is divided.</small>}
       {!['correlated', 'inverseVariance', 'mantelHaenszel'].includes(model) && (
         <Select
           label={SETTINGS.predictionInterval}

@@ -1,5 +1,5 @@
 import { Terms } from '../../../components/terms/terms';
-import { measureOf, modelOf } from '../../../rules/analysis';
+import { hasPlainT, measureOf, modelOf } from '../../../rules/analysis';
 import { MODELS, TRIM_AND_FILL } from '../../../rules/model-names';
 import { Choice } from '../../../ui/controls';
 import {
@@ -14,6 +14,7 @@ import {
 import { Select } from '../../../ui/select';
 import type { Sorting } from '../sorting/sorting';
 import { optionsOf, type FieldsProps } from './fields';
+import { HealthyValues } from './healthy-values';
 import { MethodFields } from './method-fields';
 import { NameChoices } from './name-choices';
 import { SubgroupFields } from './subgroup-fields';
@@ -22,12 +23,12 @@ import { SubgroupList } from './subgroup-list';
 export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
   const { definition, survey, onChange } = props;
   const { biasFormId } = definition;
-  const { changeScores } = measureOf(definition);
+  const { changeScores, isNormalised } = measureOf(definition);
   const mixesScores = changeScores === 'mixed';
   const biasForms = survey.forms.filter(({ judgesBias }) => judgesBias);
   const flag = (key: 'hartungKnapp' | 'experimentsApart' | 'withoutHighRisk' | 'smallStudyTests') => (
     <Choice checked={definition[key] ?? false} onChange={() => onChange({ [key]: !definition[key] })}>
-      {key === 'hartungKnapp' && modelOf(definition) === 'glmm' ? 'Interval from the t distribution' : SETTINGS[key]}
+      {key === 'hartungKnapp' && hasPlainT(modelOf(definition)) ? 'Interval from the t distribution' : SETTINGS[key]}
     </Choice>
   );
   return (
@@ -70,7 +71,7 @@ export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
               onChange={(score) => onChange({ score })}
             />
           )}
-          {(mixesScores || (changeScores === 'apart' && definition.score === 'change')) && (
+          {!isNormalised && (mixesScores || (changeScores === 'apart' && definition.score === 'change')) && (
             <Select
               label={SETTINGS.changes}
               none="Ask for each study"
@@ -90,6 +91,7 @@ export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
           )}
         </div>
         {isGrouped(definition) && <SubgroupList {...props} />}
+        <HealthyValues {...props} />
         <div class="row tight">
           {allowsHartungKnapp(definition) && flag('hartungKnapp')}
           {!definition.threeLevel && flag('experimentsApart')}

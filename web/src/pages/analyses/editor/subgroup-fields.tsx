@@ -1,5 +1,5 @@
-import { comparesArms, hasUnit, modelOf } from '../../../rules/analysis';
-import { groupingChange, groupingOf, isGrouped, SETTINGS, BY_BIAS, WITHIN } from '../definition';
+import { comparesArms, hasUnit } from '../../../rules/analysis';
+import { groupingChange, groupingOf, hasRowPerResult, isGrouped, SETTINGS, BY_BIAS, WITHIN } from '../definition';
 import { Select } from '../../../ui/select';
 import { formOf, type FieldsProps } from './fields';
 
@@ -61,7 +61,7 @@ export function SubgroupFields(props: FieldsProps) {
           onChange={(totals) => onChange({ totals })}
         />
       )}
-      {comparesArms(definition) && modelOf(definition) !== 'correlated' && (sharedControl || maySplitArms) && (
+      {comparesArms(definition) && !hasRowPerResult(definition) && (sharedControl || maySplitArms) && (
         <Select
           label={SETTINGS.sharedControl}
           none="Show it in each row, without a total"

@@ -17,7 +17,7 @@ export function ChangeDirection({ result, study }: StudyProps) {
   const othersAsk = result.studies.some((other) => other !== study && asksDirection(other));
   const hasChanges =
     measureOf(definition).changeScores === 'mixed' && result.rows.some((row) => row.studyId === study.id && row.change);
-  if (!isAsked && !stated && !hasChanges) return null;
+  if (measureOf(definition).isNormalised || (!isAsked && !stated && !hasChanges)) return null;
   const state = (better?: Direction) =>
     update(changesChange(definition, better, better && isForAll ? undefined : study.id));
   return (

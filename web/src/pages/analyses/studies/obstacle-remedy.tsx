@@ -7,6 +7,7 @@ import { directionChange, scaleChange } from '../definition';
 import { useUpdate, type StudyProps } from '../result/use-result';
 import { explainStale } from '../../../api/failure';
 import { armText, factorLabel, timeText, unitText } from '../wording';
+import { HealthyValueForm } from './healthy-value';
 import { NameRemedy } from './name-remedy';
 
 type Props = StudyProps & { sorting: Sorting; reason: string; name: string };
@@ -55,6 +56,8 @@ export function ObstacleRemedy({ result, study, sorting, reason, name }: Props) 
           </Field>
         </Form>
       );
+    case 'noHealthyValue':
+      return <HealthyValueForm result={result} study={study} unit={name} />;
     case 'unknownDirection':
       return (
         <>

@@ -9,6 +9,7 @@ import type { Sorting } from '../sorting/sorting';
 import { withoutStudy } from '../definition';
 import { useUpdate, type StudyProps } from '../result/use-result';
 import { ChangeDirection } from './change-direction';
+import { OwnHealthyValues } from './healthy-value';
 import { ObstacleRemedy } from './obstacle-remedy';
 import { ReasonRemedy } from './reason-remedy';
 import { ResultChoice } from './result-choice';
@@ -53,6 +54,7 @@ export function StudyRow({ result, study, sorting }: StudyProps & { sorting: Sor
             />
           ))}
           <ChangeDirection result={result} study={study} />
+          <OwnHealthyValues result={result} study={study} />
           <ConversionSign result={result} study={study} />
           <ConversionOffers result={result} study={study} />
           <ResultChoice result={result} study={study} />
