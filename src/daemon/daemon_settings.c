@@ -82,6 +82,6 @@ void evd_daemon_reload(struct evd_daemon *daemon) {
     if (setjmp(escape) == 0)
         reload_within(daemon, &arena);
     else
-        log_sentence(daemon, EVD_LOG_ERROR, "configuration-refused", EVD_TEXT("Out of memory."));
+        log_sentence(daemon, EVD_LOG_ERROR, "configuration-refused", evd_text_from("Out of memory."));
     evd_arena_done(&arena);
 }
