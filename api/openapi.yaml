@@ -38860,7 +38860,7 @@ components:
           description: A new analysis that names none gets that of the review's methods. Absent means `reml`.
         hartungKnapp:
           type: boolean
-          description: Use the Hartung-Knapp interval instead of Wald's. With `glmm`, use the t distribution.
+          description: Use the Hartung-Knapp interval instead of Wald's. With `glmm` or `threeLevel`, use the t distribution.
         experimentsApart:
           type: boolean
           description: Give each independent experiment of a paper a row.
@@ -39041,6 +39041,25 @@ components:
           description: What becomes of results that ROBINS-I judged critical, in any form. A new analysis gets `leftOut`, or that
             of its main analysis. Absent means that they are pooled, and the checks list them. Refused until the upgrade
             is activated.
+        healthyValues:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/HealthyValue"
+          description: For the measure `NMD`. A sham's mean comes first.
+        resultsApart:
+          type: boolean
+          description: Gives each outcome, time, scale and dose a row, as results on different participants. A shared control is
+            divided. Needs `threeLevel` and no `rowCorrelation`. An update that only removes the correlation gets it.
+        logModerators:
+          type: array
+          maxItems: 5
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Those of `moderators` whose natural logarithm is fitted. A row whose answer is not above 0 is left out of
+            the regression.
     AnalysisDefinitionInput:
       type: object
       description: What one meta-analysis pools, and how.
@@ -39123,7 +39142,7 @@ components:
           type:
             - boolean
             - "null"
-          description: Use the Hartung-Knapp interval instead of Wald's. With `glmm`, use the t distribution.
+          description: Use the Hartung-Knapp interval instead of Wald's. With `glmm` or `threeLevel`, use the t distribution.
         experimentsApart:
           type:
             - boolean
@@ -39360,6 +39379,31 @@ components:
           description: What becomes of results that ROBINS-I judged critical, in any form. A new analysis gets `leftOut`, or that
             of its main analysis. Absent means that they are pooled, and the checks list them. Refused until the upgrade
             is activated.
+        healthyValues:
+          type:
+            - array
+            - "null"
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/HealthyValueInput"
+          description: For the measure `NMD`. A sham's mean comes first.
+        resultsApart:
+          type:
+            - boolean
+            - "null"
+          description: Gives each outcome, time, scale and dose a row, as results on different participants. A shared control is
+            divided. Needs `threeLevel` and no `rowCorrelation`. An update that only removes the correlation gets it.
+        logModerators:
+          type:
+            - array
+            - "null"
+          maxItems: 5
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Those of `moderators` whose natural logarithm is fitted. A row whose answer is not above 0 is left out of
+            the regression.
       additionalProperties: false
     AnalysisExclusion:
       type: object
@@ -40284,7 +40328,7 @@ components:
           type: string
           maxLength: 20
           x-max-bytes: 20
-          description: "`intervention`, `comparator`, or `effect` for a reported estimate."
+          description: "`intervention`, `comparator`, `sham`, or `effect` for a reported estimate."
         arm:
           type: string
           maxLength: 2000
@@ -46249,6 +46293,7 @@ components:
         - proportion
         - rate
         - correlation
+        - NMD
     EffectSize:
       type: string
       description: How large a rater judges an effect to be.
@@ -50988,6 +51033,51 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: HeadersTooLarge
           retryable: false
+    HealthyValue:
+      type: object
+      description: What a healthy subject scores, for a normalised mean difference without a sham's mean.
+      required:
+        - value
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study. Absent for all studies without an entry.
+        unit:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The unit or scale of the results that it applies to. Absent for results without one.
+        value:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: A decimal.
+    HealthyValueInput:
+      type: object
+      description: What a healthy subject scores, for a normalised mean difference without a sham's mean.
+      required:
+        - value
+      properties:
+        studyId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The study. Absent for all studies without an entry.
+        unit:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The unit or scale of the results that it applies to. Absent for results without one.
+        value:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: A decimal.
+      additionalProperties: false
     HeldDraftRequest:
       type: object
       description: The requesting tab and the etag it saw.
@@ -53617,6 +53707,7 @@ components:
         - effect
         - experiment
         - armSize
+        - sham
     MeasureOrNull:
       type:
         - string
@@ -53670,6 +53761,7 @@ components:
         - effect
         - experiment
         - armSize
+        - sham
         - null
     MemberBaseOrNull:
       type:
@@ -61236,8 +61328,8 @@ components:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: "`total`, `subgroup`, `study`, `prediction`, `model` (a total under another assumption), `outside`,
-            `absolute` or `numberNeeded`."
+          description: "`total`, `subgroup`, `study`, `prediction`, `model` (a total under another assumption), `coefficient`,
+            `test`, `outside`, `absolute` or `numberNeeded`."
         main:
           type: boolean
           description: It is the total of a main analysis, a subtotal of one without a total, or an outside result.
@@ -61245,8 +61337,8 @@ components:
           type: string
           maxLength: 100
           x-max-bytes: 100
-          description: An abbreviation such as `RR`, or else a name such as `proportion`. An absolute effect has `level` or
-            `difference`.
+          description: An abbreviation such as `RR`, or else a name such as `proportion`. An absolute effect has `comparator`,
+            `level` or `difference`. A test has its name, such as `subgroups` or `peters`.
         per:
           type: integer
           format: int64
@@ -61256,7 +61348,7 @@ components:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: The effect. A number needed to treat is below 0 for one more harm.
+          description: The effect, or a test's statistic. A number needed to treat is below 0 for one more harm.
         lower:
           type: string
           maxLength: 40
@@ -66569,6 +66661,12 @@ components:
           items:
             $ref: "#/components/schemas/Question"
           description: Questions that take the place of the template's with the same id.
+        additions:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/Question"
+          description: Questions that join the template's before its list of outcomes.
         omitted:
           type: array
           maxItems: 100
