@@ -44,6 +44,25 @@ test('a study stays in its plot when both reviewers correct an arm’s name and 
   assert.deepEqual(await plot(), ['6 v 9']);
 });
 
+test('Checks asks once for each rename whether the arm is still its intervention', async () => {
+  const trial = await approved();
+  const { admin, path } = trial.review;
+  const asked = async () =>
+    (await body(admin.get(`${path}/checks`))).findings.filter(
+      ({ cause }: { cause?: string }) => cause === 'renamedArm',
+    );
+  await plotOf(trial);
+  assert.deepEqual(await asked(), []);
+  await bothEnter(trial, { 'arm=1': 'Drug 10 mg' });
+  const [first] = await asked();
+  assert.match(first.detail, /“Drug 10 mg” keeps the intervention that it had as “Drug”/);
+  await bothEnter(trial, { 'arm=1': 'Surgery' });
+  assert.deepEqual(
+    (await asked()).map(({ id }: { id: string }) => id === first.id),
+    [false],
+  );
+});
+
 const MOVED_MARK = { 'arm=1/control': true, 'arm=2/control': false };
 
 for (const [drug, what, marks] of [

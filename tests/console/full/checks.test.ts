@@ -28,6 +28,7 @@ async function extracted(daemon: Daemon): Promise<Review> {
       year: 2020,
     })),
   );
+  await body(review.admin.finish(`${review.path}/duplicates/find`, { body: {} }));
   const paper = pdf();
   const quotes = [{ sha256: sha256(paper), page: 1, text: '27/138 and 31/138 patients died' }];
   for (const [at, deaths] of [72, 27].entries()) {

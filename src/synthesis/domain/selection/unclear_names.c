@@ -94,15 +94,19 @@ static void check_renamed_arms(const struct search *search, const struct evd_stu
         if (arm->identity.count == 0) continue;
         const struct evd_arm_assignment *own = evd_study_arm_assignment(sorted, study->id, arm),
                                         *named = evd_arm_assignment_find(&sorted->by_key, study->id, arm->name);
-        if (own == NULL || named == NULL || !evd_uuid_is_nil(own->key) ||
-            evd_text_equal(own->intervention, named->intervention))
+        if (own == NULL || !evd_uuid_is_nil(own->key) ||
+            (named != NULL && evd_text_equal(own->intervention, named->intervention)))
             continue;
-        add_named(search, study->id, "renamedArm", arm->identity.key,
+        /* Until its name is grouped, each rename is a question of its own. */
+        add_named(search, study->id, "renamedArm",
+                  named != NULL ? arm->identity.key : both(arm->identity.key, arm->name.key),
                   evd_names_join(arm->name.name, "\n", own->arm, search->arena),
                   evd_text_print(search->arena,
                                  "The arm " QUOTED " keeps the intervention that it had as " QUOTED
-                                 ", although its new name has another. Check it where the arms are grouped.",
-                                 EVD_TEXT_ARG(arm->name.name), EVD_TEXT_ARG(own->arm)));
+                                 "%s where the arms are grouped.",
+                                 EVD_TEXT_ARG(arm->name.name), EVD_TEXT_ARG(own->arm),
+                                 named != NULL ? ", although its new name has another. Check it"
+                                               : ". If it is another intervention now, change that"));
     }
 }
 
@@ -383,9 +387,9 @@ void evd_unclear_names_find(const struct evd_analysis_rules *rules, const struct
         if (study->is_imported && has_rows) check_joined_descriptions(&search, study);
         if (study->is_imported && !is_excluded && !has_rows && !evd_analysis_study_is_outside(shown))
             check_baseline(&search, study);
+        if (!is_excluded) check_renamed_arms(&search, study);
         /* An import names its other doubts itself. */
         if (is_excluded || study->is_imported) continue;
-        check_renamed_arms(&search, study);
         if (evd_analysis_study_is_outside(shown)) continue;
         check_typed_outcomes(&search, study);
         if (has_rows || evd_text_equal(shown->reason, evd_unpooled_code(EVD_UNPOOLED_NOT_JUDGED)))
