@@ -40,6 +40,12 @@ test('the RIS export uses the standard tags', async () => {
     assert.ok(lines.includes(line), line);
 });
 
+test('a sole author with Jr is one author in a RIS export', async () => {
+  const review = await Review.create(daemon);
+  await importText(review, fixture('junior.ris'));
+  assert.deepEqual((await risOf(review)).match(/^AU .*/gm), ['AU  - Lund Jr, Peter A']);
+});
+
 const TITLE = 'Honey for coughs in young children';
 for (const title of [
   `RETRACTED: ${TITLE}`,

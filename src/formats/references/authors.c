@@ -41,11 +41,21 @@ static bool is_suffix(struct evd_text word) {
     return is_listed(word, "Jr|Jr.|Sr|Sr.|2nd|3rd|4th");
 }
 
-static bool ends_with_initials(struct evd_text name) {
+static size_t start_of_last_word(struct evd_text name) {
     size_t at = name.size_bytes;
     while (at > 0 && name.bytes[at - 1] != ' ')
         at--;
-    return at > 0 && (is_initials(tail(name, at)) || is_suffix(tail(name, at)));
+    return at;
+}
+
+/* `Lund PA` and `Lund PA Jr` do. `Lund Jr` is only a surname. */
+static bool ends_with_initials(struct evd_text name) {
+    size_t at = start_of_last_word(name);
+    if (at > 0 && is_suffix(tail(name, at))) {
+        name = strip(head(name, at));
+        at = start_of_last_word(name);
+    }
+    return at > 0 && is_initials(tail(name, at));
 }
 
 static bool starts_with_initials(struct evd_text name) {

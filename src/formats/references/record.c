@@ -23,26 +23,32 @@ struct evd_text evd_builder_value(const struct evd_record_builder *builder, enum
     return evd_buffer_text(&builder->slots[field].value);
 }
 
-static bool is_named(const struct evd_column *column, struct evd_text name) {
-    return column->name.size_bytes > 0 && evd_text_equal_ignoring_case(column->name, strip(name));
+bool evd_column_is_named(const struct evd_column *column, struct evd_text name) {
+    int64_t number;
+    name = strip(name);
+    if (column->name.size_bytes > 0) return evd_text_equal_ignoring_case(column->name, name);
+    return consume(&name, "(column ") && ends(name, ")") && evd_text_to_i64(head(name, name.size_bytes - 1), &number) &&
+           number > 0 && (size_t)number == column->number;
 }
 
 /* A mapped column is read only as its field, and a mapped field only from its column. */
 static struct evd_column describe_column(const struct evd_record_builder *builder, struct evd_text name) {
     const struct evd_reference_options *options = builder->options;
-    struct evd_column column = {.name = name};
+    struct evd_column column = {.name = name, .number = name.size_bytes == 0 ? builder->column_count + 1 : 0};
     for (size_t i = 0; i < options->mapping_count; i++)
-        column.is_mapped |= is_named(&column, options->mappings[i].column);
+        column.is_mapped |= evd_column_is_named(&column, options->mappings[i].column);
     if (!column.is_mapped) evd_vocabulary_rank(builder->vocabulary, name, column.ranks);
     for (size_t i = 0; i < options->mapping_count; i++) {
         enum evd_reference_field field = evd_reference_field_named(options->mappings[i].field);
         if (field < EVD_REFERENCE_FIELDS && column.ranks[field] != EVD_RANK_MAPPED)
-            column.ranks[field] = is_named(&column, options->mappings[i].column) ? EVD_RANK_MAPPED : EVD_RANK_NONE;
+            column.ranks[field] =
+                evd_column_is_named(&column, options->mappings[i].column) ? EVD_RANK_MAPPED : EVD_RANK_NONE;
     }
     if (options->custom_id.size_bytes > 0)
-        column.ranks[EVD_REFERENCE_CUSTOM_ID] = is_named(&column, options->custom_id) ? EVD_RANK_MAPPED : EVD_RANK_NONE;
+        column.ranks[EVD_REFERENCE_CUSTOM_ID] =
+            evd_column_is_named(&column, options->custom_id) ? EVD_RANK_MAPPED : EVD_RANK_NONE;
     for (size_t i = 0; i < options->label_count && column.label == 0; i++)
-        if (is_named(&column, options->labels[i])) column.label = i + 1;
+        if (evd_column_is_named(&column, options->labels[i])) column.label = i + 1;
     column.kind = evd_column_kind(&column, builder->vocabulary);
     return column;
 }
@@ -69,8 +75,10 @@ void evd_builder_begin(struct evd_record_builder *builder) {
     builder->digest = 0;
     builder->has_study_id = false;
     builder->named_paper_count = 0;
-    for (size_t i = 0; i < builder->column_count; i++)
+    for (size_t i = 0; i < builder->column_count; i++) {
         builder->columns[i].value_count = 0;
+        builder->columns[i].is_set_aside = false;
+    }
     evd_slots_clear(&builder->notes, 1, builder->arena);
     evd_slots_clear(&builder->exported_labels, 1, builder->arena);
     evd_slots_clear(builder->labels, builder->options->label_count, builder->arena);
@@ -280,7 +288,7 @@ void evd_builder_add_parsed(struct evd_record_builder *builder, enum evd_referen
                             struct evd_text value) {
     struct evd_column *column = &builder->unnamed;
     for (size_t i = 0; i < builder->column_count; i++)
-        if (is_named(&builder->columns[i], name)) column = &builder->columns[i];
+        if (evd_column_is_named(&builder->columns[i], name)) column = &builder->columns[i];
     if (column->is_mapped) return;
     if (field == EVD_REFERENCE_ATTACHMENTS)
         add_attachments(builder, column, value, false);

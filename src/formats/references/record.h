@@ -19,6 +19,7 @@ struct evd_column {
     const char *item_separators; /* characters that part the items of a list in one value; NULL: none */
     struct evd_buffer values;    /* of the current record, one on each line */
     size_t value_count;
+    bool is_set_aside; /* in the current record, it does not hold the field that it usually does */
 };
 
 struct evd_slot {
@@ -78,6 +79,12 @@ void evd_builder_refuse(const struct evd_record_builder *builder, struct evd_ref
 /** Warn that the file seems to end inside a finished row. `sentence` says what shows it. */
 void evd_builder_warn_of_cut(const struct evd_record_builder *builder, struct evd_reference_row *row,
                              const char *sentence);
+
+/** Before a record's fields are derived: corrects the RIS tags to which one database gives another meaning. */
+void evd_ris_correct_tags(struct evd_record_builder *builder);
+
+/** Is this the column's name? One without a heading is called "(column 3)". */
+bool evd_column_is_named(const struct evd_column *column, struct evd_text name);
 
 /* The other fields, in record_rest.c. */
 const char *evd_column_kind(const struct evd_column *column, const struct evd_vocabulary *vocabulary);

@@ -290,6 +290,7 @@ struct evd_reference_row evd_builder_finish(struct evd_record_builder *builder, 
     struct evd_reference_row row = {.result = EVD_REFERENCE_READ, .number = first, .last_number = last};
     row.source =
         (struct evd_source_record){.digest = (int64_t)(builder->digest >> 1U | 1U), .is_export = builder->has_study_id};
+    evd_ris_correct_tags(builder);
     derive_fields(builder);
     add_subtitle(builder);
     derive_contributors(builder);

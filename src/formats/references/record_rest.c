@@ -51,7 +51,9 @@ void evd_builder_keep(struct evd_record_builder *builder, struct evd_column *col
 /* Do the study's fields or labels hold all that the column says? */
 static bool is_read_whole(const struct evd_record_builder *builder, const struct evd_column *column) {
     const uint8_t *ranks = column->ranks;
-    if (ranks[EVD_REFERENCE_NOTE] != EVD_RANK_NONE || ranks[EVD_REFERENCE_ACCESSION] != EVD_RANK_NONE) return false;
+    if (column->is_set_aside || ranks[EVD_REFERENCE_NOTE] != EVD_RANK_NONE ||
+        ranks[EVD_REFERENCE_ACCESSION] != EVD_RANK_NONE)
+        return false;
     if (column->label != 0 && column->kind == NULL) return column->values.size_bytes <= EVD_LIMIT_NAME_BYTES;
     if (ranks[EVD_REFERENCE_GIVEN_NAME] != EVD_RANK_NONE || ranks[EVD_REFERENCE_EDITOR_GIVEN_NAME] != EVD_RANK_NONE ||
         (builder->has_study_id && ranks[EVD_REFERENCE_TYPE] != EVD_RANK_NONE))

@@ -67,7 +67,7 @@ static void require_column(struct evd_references *references, struct evd_text na
     const struct evd_column *found = NULL;
     for (size_t i = 0; i < references->builder.column_count; i++) {
         const struct evd_column *column = &references->builder.columns[i];
-        if (!evd_text_equal_ignoring_case(column->name, name)) continue;
+        if (!evd_column_is_named(column, name)) continue;
         if (found != NULL && !column->is_mapped) refuse_pair(references, found, column);
         found = column;
     }

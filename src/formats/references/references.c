@@ -156,7 +156,7 @@ static void check_mapped_tags(struct evd_references *references) {
         struct evd_table_place place = {.name = strip(references->options.mappings[i].column)};
         bool found = false;
         for (size_t at = 0; at < references->builder.column_count; at++)
-            found |= evd_text_equal_ignoring_case(references->builder.columns[at].name, place.name);
+            found |= evd_column_is_named(&references->builder.columns[at], place.name);
         if (!found) evd_source_fail(references->source, EVD_ERROR_UNKNOWN_COLUMN, place, 0);
     }
 }
