@@ -99,7 +99,7 @@ test('the table of studies says that some results lack a description, but not th
   const paperOf = async ({ admin, path }: Awaited<ReturnType<typeof imported>>) =>
     (await admin.get(`${path}/exports/manuscript.md`)).text;
   assert.match(
-    await paperOf(await imported(TASKS, EFFECTS)),
+    await paperOf(await imported(TASKS.replace('NR', ''), EFFECTS)),
     /^\| Dahl 2022.*\| verbal; not recorded for some results \|/m,
   );
   const file = `Study,Sex,m1i,sd1i,n1i,m2i,sd2i,n2i

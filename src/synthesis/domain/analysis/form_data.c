@@ -11,6 +11,7 @@
 #include "evidenced/synthesis/domain/imported/names.h"
 #include "evidenced/synthesis/domain/results/effect_measure.h"
 #include "evidenced/synthesis/domain/results/printed_result.h"
+#include "evidenced/synthesis/domain/results/unstated_option.h"
 #include "evidenced/synthesis/migrations/readers/composed.h"
 #include "synthesis/domain/analysis/form_questions.h"
 #include "synthesis/domain/analysis/namesakes.h"
@@ -60,6 +61,7 @@ static void add_traits(const struct copying *copying, const struct evd_element *
             const struct evd_dataset_answer *answer = &element->answers[at];
             const struct evd_answer_value *value = &answer->revision->value;
             if (!evd_text_equal(form->moderators[i].id, answer->question->id)) continue;
+            if (value->kind == EVD_ANSWER_TEXT && evd_option_id_is_unstated(value->text)) continue;
             traits[i].value = evd_text_copy(copying->arena, evd_dataset_value_text(value, copying->scratch));
             if (value->kind == EVD_ANSWER_BOOLEAN)
                 traits[i].name = value->boolean ? EVD_TEXT("Yes") : EVD_TEXT("No");

@@ -1,6 +1,7 @@
 #include "synthesis/domain/analysis/form_questions.h"
 
 #include "evidenced/records/list.h"
+#include "evidenced/synthesis/domain/results/unstated_option.h"
 #include "synthesis/domain/results/descriptions.h"
 
 static void add_choices(struct evd_moderator_question *moderator, const struct evd_question *question,
@@ -12,11 +13,12 @@ static void add_choices(struct evd_moderator_question *moderator, const struct e
     const bool is_boolean = question->kind.value == EVD_QUESTION_BOOLEAN;
     const struct evd_question_option *options = is_boolean ? no_and_yes : question->options.items;
     const size_t count = is_boolean ? 2 : question->options.count;
-    moderator->choices = (struct evd_texts){EVD_NEW_ARRAY(arena, struct evd_text, count), count};
-    moderator->choice_ids = (struct evd_texts){EVD_NEW_ARRAY(arena, struct evd_text, count), count};
+    moderator->choices = (struct evd_texts){EVD_NEW_ARRAY(arena, struct evd_text, count), 0};
+    moderator->choice_ids = (struct evd_texts){EVD_NEW_ARRAY(arena, struct evd_text, count), 0};
     for (size_t i = 0; i < count; i++) {
-        moderator->choices.items[i] = evd_text_copy(arena, evd_text_trim(options[i].label));
-        moderator->choice_ids.items[i] = evd_text_copy(arena, options[i].id);
+        if (evd_option_id_is_unstated(options[i].id)) continue;
+        moderator->choices.items[moderator->choices.count++] = evd_text_copy(arena, evd_text_trim(options[i].label));
+        moderator->choice_ids.items[moderator->choice_ids.count++] = evd_text_copy(arena, options[i].id);
     }
 }
 

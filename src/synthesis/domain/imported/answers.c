@@ -353,7 +353,9 @@ static void add_values(struct entry *entry, const struct place *place, size_t ow
         const struct evd_question *question = mapping->characteristics[value->characteristic];
         const struct place *asked =
             question == NULL ? NULL : enclosing(place, evd_question_within(mapping->definition, question));
-        if (has_text(value->text) && (asked == NULL || !put_text(entry, asked, question, value->text, EVD_TEXT(""))))
+        if (!has_text(value->text) || (asked != NULL && put_text(entry, asked, question, value->text, EVD_TEXT(""))))
+            continue;
+        if (!evd_imported_spelling_is_unstated(value->text)) /* an empty answer says that too */
             omit_value(entry, NULL, mapping->review->characteristics[value->characteristic].label, value->text);
     }
 }

@@ -1,6 +1,8 @@
 #include "domain/forms/answer_bound.h"
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/imported/names.h"
+#include "evidenced/synthesis/domain/imported/spelling.h"
+#include "evidenced/synthesis/domain/results/unstated_option.h"
 #include "synthesis/domain/imported/mapping.h"
 #include "synthesis/domain/imported/parts.h"
 
@@ -48,8 +50,9 @@ static void add_choice(struct draft *draft, struct column *column, struct evd_uu
     if (column->options == NULL)
         column->options = EVD_NEW_ARRAY(draft->arena, struct evd_question_option, EVD_LIMIT_OPTIONS);
     evd_uuid_map_put(seen, key, column);
+    const char *stem = evd_imported_spelling_is_unstated(term.name) ? EVD_UNSTATED_OPTION : "option";
     column->options[column->option_count] = (struct evd_question_option){
-        .id = evd_text_print(draft->arena, "option%zu", column->option_count + 1), .label = term.name};
+        .id = evd_text_print(draft->arena, "%s%zu", stem, column->option_count + 1), .label = term.name};
     column->option_count++;
 }
 
@@ -57,12 +60,14 @@ static void add_choice(struct draft *draft, struct column *column, struct evd_uu
 static void order_ratings(struct column *column) {
     static const char *const ratings[] = {"excellent", "very good", "good", "fair", "moderate", "poor", "very poor"};
     enum { RATINGS = EVD_COUNT_OF(ratings) };
-    struct evd_question_option ordered[RATINGS] = {0};
+    struct evd_question_option ordered[EVD_LIMIT_OPTIONS];
     size_t count = 0;
     for (size_t rank = 0; rank < RATINGS; rank++)
-        for (size_t i = 0; i < column->option_count && count < RATINGS; i++)
+        for (size_t i = 0; i < column->option_count; i++)
             if (evd_text_equal_ignoring_case(column->options[i].label, evd_text_from(ratings[rank])))
                 ordered[count++] = column->options[i];
+    for (size_t i = 0; i < column->option_count; i++)
+        if (evd_option_id_is_unstated(column->options[i].id)) ordered[count++] = column->options[i];
     for (size_t i = 0; count == column->option_count && i < count; i++)
         column->options[i] = ordered[i];
 }

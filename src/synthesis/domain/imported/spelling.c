@@ -3,6 +3,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/fold.h"
+#include "synthesis/domain/results/vocabulary.h"
 
 #include <assert.h>
 #include <string.h>
@@ -113,4 +114,9 @@ bool evd_imported_spelling_equal(struct evd_text a, struct evd_text b, struct ev
         evd_text_equal_ignoring_case(evd_imported_spelling_plain(a, scratch), evd_imported_spelling_plain(b, scratch));
     evd_arena_rewind(scratch, mark);
     return is_equal;
+}
+
+bool evd_imported_spelling_is_unstated(struct evd_text text) {
+    return evd_word_is_among(evd_text_trim(text), "NR|N/R|N.R.|N/A|N.A.|missing|not reported|not available|"
+                                                  "not applicable|not stated|no data|");
 }

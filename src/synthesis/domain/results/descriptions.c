@@ -4,6 +4,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/forms/result_name.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
+#include "evidenced/synthesis/domain/results/unstated_option.h"
 
 #define RESULTS (EVD_ARM_RESULTS | EVD_STUDY_RESULTS | EVD_MEASURES(SD) | EVD_MEASURES(SE))
 
@@ -120,6 +121,7 @@ static void list_questions(struct search *search, const struct evd_effect_form *
 
 static struct value value_of(const struct search *search, const struct evd_dataset_answer *answer) {
     const struct evd_answer_value *value = &answer->revision->value;
+    if (value->kind == EVD_ANSWER_TEXT && evd_option_id_is_unstated(value->text)) return (struct value){0};
     const struct evd_term term = evd_term_of(value->kind == EVD_ANSWER_BOOLEAN
                                                  ? evd_text_from(value->boolean ? "yes" : "no")
                                                  : evd_elements_answer_text(search->elements, answer, search->arena),

@@ -9,7 +9,7 @@
 
 /* The report also needs room for the count of the others, and for the two warnings that an import puts first. */
 enum { MOST_OMISSIONS = EVD_IMPORTED_LISTED_OMISSIONS - 3 };
-enum { EXPECTED_NAMES = 2048, MOST_NAMES = 7, SHOWN_BYTES = 60 };
+enum { EXPECTED_NAMES = 2048, MOST_NAMES = 9, SHOWN_BYTES = 60 };
 
 bool evd_sheet_rows_are_same(const struct evd_sheet_row *a, const struct evd_sheet_row *b) {
     bool is_same = a->count == b->count;

@@ -145,7 +145,7 @@ struct evd_sheet_positions {
     struct evd_sheet_names taker, written_label;                                              /* rows.c */
     struct evd_sheet_names bare_spelling, plain_name, spelling, written_name;                 /* spellings.c */
     struct evd_sheet_names domain, judgement;                                                 /* studies.c */
-    struct evd_sheet_names first_suffix, shared_stem;                                         /* suffixes.c */
+    struct evd_sheet_names family, family_label;                                              /* suffixes.c */
     struct evd_sheet_names cell_reader, same_numbers;                                         /* twins.c */
     struct evd_sheet_names negative_variance, zero_variance;                                  /* variances.c */
     struct evd_sheet_names entered_outcome, yield;                                            /* yields.c */
@@ -175,6 +175,9 @@ struct evd_sheet_reader {
     struct evd_sheet_paper *papers;
     struct evd_sheet_experiment_set *experiment_sets;
     size_t paper_count, experiment_set_count, trait_count;
+    struct evd_sheet_family *families; /* of labels */
+    size_t family_count;
+    struct evd_text suffix_meaning; /* the answer about them; empty if none has several labels */
     bool has_reserved_labels;
     struct evd_text *spellings; /* what each name of an outcome is read as */
     size_t spelling_count;

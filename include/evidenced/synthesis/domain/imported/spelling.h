@@ -17,4 +17,7 @@ struct evd_text evd_imported_spelling_plain(struct evd_text text, struct evd_are
 /** Are the plain spellings equal, apart from ASCII case? */
 bool evd_imported_spelling_equal(struct evd_text a, struct evd_text b, struct evd_arena *scratch);
 
+/** Is it a person's word for a gap, such as "not stated" or "NR"? A program's NA or NULL is none. */
+bool evd_imported_spelling_is_unstated(struct evd_text text);
+
 #endif

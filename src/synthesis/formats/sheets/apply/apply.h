@@ -47,8 +47,10 @@ struct evd_sheet_place {
     const struct evd_sheet_row *row;
     const struct evd_sheet_row *lead; /* the latest row that names a study, an outcome or a time */
     struct evd_text label, outcome, time, arm;
-    struct evd_text suffix; /* the words after the year, where they name one of a study's results */
-    struct evd_text title;  /* the last lone text above */
+    struct evd_text suffix;              /* the words after the year, where they name one of a study's results */
+    struct evd_text labelled_experiment; /* the same, where they name an experiment */
+    size_t pair;           /* from 1, where descriptions say which of a study's rows belong together; otherwise 0 */
+    struct evd_text title; /* the last lone text above */
     /* By part of these slots: the row that has its text. See evd_sheet_outline. */
     const struct evd_sheet_row *study_rows[EVD_RECIPE_PARTS], *outcome_rows[EVD_RECIPE_PARTS];
     int64_t year;
@@ -162,6 +164,9 @@ void evd_sheet_list_unused(struct evd_sheet_reader *reader, const struct evd_res
 
 #define EVD_SHEET_NO_RESULT "The row has no result."
 
+/** Empty if the row names no study. */
+struct evd_text evd_sheet_row_label(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place);
+
 /** Does any row name a study that has results? */
 bool evd_sheet_names_known_study(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
 
@@ -272,11 +277,24 @@ void evd_sheet_finish_papers(struct evd_sheet_reader *reader);
 
 /* suffixes.c */
 
-/** Before any row is read: ask whether labels that differ only in the words after their year are one study. */
+/** Before any row is read: ask whether labels with the same first author and year are one study. */
 void evd_sheet_find_suffixes(struct evd_sheet_reader *reader);
 
-/** If they are, move those words from the row's label to its suffix. */
+/** If they are, give the row that study's label, and take what follows the year as its suffix or experiment. */
 void evd_sheet_take_suffix(struct evd_sheet_reader *reader, struct evd_sheet_place *place);
+
+/* described_pairs.c */
+
+/* A row of one arm, as evd_sheet_find_pairs needs it. */
+struct evd_sheet_arm_row {
+    const struct evd_sheet_row *row;
+    size_t group; /* equal for the rows of a study that no slot but the arm tells apart */
+    size_t arm;   /* equal for those of one arm in one group. Both are below the number of rows */
+};
+
+/** By the index of the sheet's rows: the `pair` of their place. */
+const size_t *evd_sheet_find_pairs(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                                   const struct evd_sheet_arm_row *rows, size_t count);
 
 /* qualifiers.c */
 
@@ -286,6 +304,9 @@ void evd_sheet_qualify(struct evd_sheet_reader *reader, const struct evd_sheet_p
 
 /** What the column that marks the control says of the row's arm. */
 enum evd_side evd_sheet_side(struct evd_sheet_reader *reader, const struct evd_sheet_place *place);
+
+/** The number, from 1, of the first column that marks the row as left out; 0 if none does. */
+size_t evd_sheet_excluding_column(struct evd_sheet_reader *reader, const struct evd_sheet_place *place);
 
 /** Is the row marked as left out? Then it is listed. */
 bool evd_sheet_leaves_out(struct evd_sheet_reader *reader, const struct evd_sheet_place *place);

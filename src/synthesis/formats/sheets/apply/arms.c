@@ -254,6 +254,16 @@ size_t evd_sheet_store(struct evd_sheet_reader *reader, const struct evd_sheet_p
         evd_sheet_omit(reader, place->sheet, place->row, "An earlier row has these numbers under another label.");
         return study;
     }
+    if (place->pair > 1 && !is_effect) {
+        (void)evd_sheet_ask_about_repeats(reader, place, true); /* it stays listed */
+        if (equals(repeats, "first")) {
+            evd_sheet_omit(reader, place->sheet, place->row, "An earlier row has this result.");
+            return study;
+        }
+        const size_t own = evd_sheet_study(reader, place, numbered(reader, place->label, place->pair), true);
+        if (own == EVD_IMPORTED_NONE) return study;
+        study = own;
+    }
     for (size_t i = 0; i < count; i++) {
         evd_sheet_note_score(reader, &given[i]);
         results[i] = given[i];

@@ -15,6 +15,7 @@
  */
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/imported/answers.h"
+#include "evidenced/synthesis/domain/imported/spelling.h"
 #include "synthesis/formats/sheets/apply/apply.h"
 
 #include <stdlib.h>
@@ -32,6 +33,7 @@ struct evd_sheet_described_row {
     /* For the description that is being placed. */
     const struct evd_sheet_column *column; /* NULL: its sheet has none */
     struct evd_text text;                  /* empty: not reported */
+    struct evd_text written;               /* the same, or the words that say so, such as "not stated" */
     bool has_cell, is_blank;
 };
 
@@ -72,6 +74,10 @@ static bool describes(const struct evd_sheet_column *column) {
     return column->role == EVD_HOLDS_CHARACTERISTIC || column->role == EVD_HOLDS_EXPERIMENT;
 }
 
+static bool is_kept(struct evd_text text) {
+    return !evd_sheet_cell_is_missing(text) || evd_imported_spelling_is_unstated(text);
+}
+
 static void take_column(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                         struct evd_sheet_column *column) {
     column->item = characteristic_of(reader, evd_sheet_column_label(reader, place, column));
@@ -89,7 +95,7 @@ void evd_sheet_note_descriptions(struct evd_sheet_reader *reader, const struct e
     for (size_t i = 0; i < place->row->count; i++) {
         struct evd_sheet_column *column = &place->sheet->columns[i];
         const struct evd_text text = place->row->cells[i].text;
-        if (!describes(column) || evd_sheet_cell_is_missing(text)) continue;
+        if (!describes(column) || !is_kept(text)) continue;
         if (column->item == EVD_IMPORTED_NONE) take_column(reader, place, column);
         if (text.size_bytes <= VALUE_BYTES) evd_sheet_use(place, column);
     }
@@ -159,6 +165,7 @@ static void read_cells(const struct placing *placing) {
             if (placing->is_section && row->text.size_bytes == 0) row->text = row->section;
             row->has_cell = row->column != NULL || row->text.size_bytes > 0;
             row->is_blank = row->has_cell && row->text.size_bytes == 0;
+            row->written = is_kept(row->text) ? row->text : EVD_TEXT("");
             if (evd_sheet_cell_is_missing(row->text)) row->text = EVD_TEXT("");
         }
 }
@@ -210,7 +217,9 @@ static void fill_blanks(const struct placing *placing, bool by_arm) {
         forget_arms(placing, at);
         EACH_ROW(row, &placing->reader->studies[at]) {
             const struct evd_sheet_described_row *before = step(placing, at, row, by_arm);
-            if (before != NULL && row->is_blank) row->text = before->text;
+            if (before == NULL || !row->is_blank) continue;
+            row->text = before->text;
+            row->written = before->written;
         }
     }
 }
@@ -353,7 +362,7 @@ static void give_to_study(const struct placing *placing, size_t at) {
     else if (placing->is_asked && !others_agree)
         omit(placing, at, "is not taken: it differs between rows that have no result to describe");
     else if (first != NULL)
-        add_value(placing, &study->values, &study->value_count, first->text);
+        add_value(placing, &study->values, &study->value_count, first->written);
 }
 
 static void give_to_arms(const struct placing *placing, size_t at) {
@@ -364,7 +373,7 @@ static void give_to_arms(const struct placing *placing, size_t at) {
     }
     for (size_t i = 0; i < study->arm_count; i++)
         if (placing->of_arms[i] != NULL)
-            add_value(placing, &study->arms[i].values, &study->arms[i].value_count, placing->of_arms[i]->text);
+            add_value(placing, &study->arms[i].values, &study->arms[i].value_count, placing->of_arms[i]->written);
 }
 
 static bool has_text(const struct evd_sheet_study *own) {
@@ -383,7 +392,7 @@ static void give_values(const struct placing *placing, size_t at) {
         give_to_arms(placing, at);
     else
         EACH_ROW(row, own)
-    if (row->given_count > 0) add_value(placing, &row->values.items, &row->values.count, row->text);
+    if (row->given_count > 0) add_value(placing, &row->values.items, &row->values.count, row->written);
 }
 
 /* Room for answers. */
@@ -405,7 +414,7 @@ static size_t count_answers(const struct evd_imported_review *review, const stru
 
 static size_t count_values(const struct evd_sheet_study *own) {
     size_t count = 0;
-    EACH_ROW(row, own) count += row->text.size_bytes > 0 ? row->given_count : 0;
+    EACH_ROW(row, own) count += row->written.size_bytes > 0 ? row->given_count : 0;
     return count;
 }
 

@@ -26,8 +26,8 @@ size_t evd_sheet_next_effect(struct evd_sheet_reader *reader, size_t study, stru
 }
 
 /*
- * With a row for each arm, the rows of one scale and subgroup get one number. An arm's further such row is left out,
- * unless a person has said that the order pairs it with a row of the control.
+ * With a row for each arm, the rows of one scale, subgroup and described pair get one number. An arm's further such row
+ * is left out, unless a person has said that the order pairs it with a row of the control.
  */
 bool evd_sheet_number_effect(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t study,
                              struct evd_sheet_result *results, size_t count) {
@@ -41,6 +41,9 @@ bool evd_sheet_number_effect(struct evd_sheet_reader *reader, const struct evd_s
                                                    results->result.subgroup,
                                                    results->arm};
     size_t own = EVD_IMPORTED_NONE, *number = &own;
+    struct evd_text *subgroup = &names[EVD_SHEET_TURN_NAMES - 2];
+    if (place->pair > 0)
+        *subgroup = evd_text_print(reader->arena, "%zu: " EVD_TEXT_FMT, place->pair, EVD_TEXT_ARG(*subgroup));
     if (is_arm_row) {
         const size_t turn = evd_sheet_take_turn(reader, place, names);
         if (turn > 1) {

@@ -3,6 +3,7 @@
  * which any form with outcome tables can hold. A result without arms becomes a subgroup, and names its experiment.
  */
 #include "evidenced/base/array.h"
+#include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/imported/names.h"
 #include "synthesis/formats/sheets/apply/apply.h"
 #include "synthesis/formats/sheets/apply/spellings.h"
@@ -38,7 +39,9 @@ static size_t add_experiment(struct evd_sheet_reader *reader, const struct evd_s
 /* A row that names none continues the study's latest. */
 static size_t named_experiment(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                struct evd_sheet_study *own) {
-    struct evd_text names[] = {place->label, evd_sheet_joined(reader, place, EVD_HOLDS_EXPERIMENT)};
+    const struct evd_text of_column = evd_sheet_joined(reader, place, EVD_HOLDS_EXPERIMENT);
+    struct evd_text names[] = {place->label,
+                               evd_names_join(place->labelled_experiment, ", ", of_column, reader->arena)};
     if (names[1].size_bytes == 0 && own->latest_experiment > 0) return own->latest_experiment;
     if (names[1].size_bytes == 0) names[1] = EVD_TEXT("unnamed");
     size_t *number = evd_sheet_position(reader, &reader->positions.experiment, names, 2);
@@ -137,7 +140,8 @@ static size_t matching_experiment(struct evd_sheet_reader *reader, const struct 
 }
 
 size_t evd_sheet_experiment(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t study) {
-    const bool is_named = place->sheet->by_role[EVD_HOLDS_EXPERIMENT] != NULL;
+    const bool is_named = place->sheet->by_role[EVD_HOLDS_EXPERIMENT] != NULL ||
+                          (place->labelled_experiment.size_bytes > 0 && !place->rows_are_experiments);
     if (!is_named && !place->rows_are_experiments) return 0;
     number_traits(reader, place->sheet);
     return is_named ? named_experiment(reader, place, &reader->studies[study])

@@ -159,19 +159,23 @@ enum evd_side evd_sheet_side(struct evd_sheet_reader *reader, const struct evd_s
                : EVD_SIDE_TREATMENT;
 }
 
-bool evd_sheet_leaves_out(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
+size_t evd_sheet_excluding_column(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
     const struct evd_recipe_source source = place->sheet->naming->of[EVD_HOLDS_EXCLUSION];
-    for (size_t i = 0; i < source.count; i++) {
-        if (source.parts[i].kind != EVD_PART_COLUMN ||
-            !equals(meaning_in(reader, place, EVD_HOLDS_EXCLUSION, &source.parts[i]), "leaveOut"))
-            continue;
-        const struct evd_text reason =
-            evd_text_print(reader->arena, "Column %zu marks this row of " EVD_TEXT_FMT " as left out.",
-                           source.parts[i].column + 1, EVD_TEXT_ARG(place->label));
-        evd_sheet_omit(reader, place->sheet, place->row, reason.bytes);
-        return true;
-    }
-    return false;
+    for (size_t i = 0; i < source.count; i++)
+        if (source.parts[i].kind == EVD_PART_COLUMN &&
+            equals(meaning_in(reader, place, EVD_HOLDS_EXCLUSION, &source.parts[i]), "leaveOut"))
+            return source.parts[i].column + 1;
+    return 0;
+}
+
+bool evd_sheet_leaves_out(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
+    const size_t column = evd_sheet_excluding_column(reader, place);
+    if (column == 0) return false;
+    const struct evd_text reason =
+        evd_text_print(reader->arena, "Column %zu marks this row of " EVD_TEXT_FMT " as left out.", column,
+                       EVD_TEXT_ARG(place->label));
+    evd_sheet_omit(reader, place->sheet, place->row, reason.bytes);
+    return true;
 }
 
 struct evd_text evd_sheet_spread_kind(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,

@@ -1,4 +1,5 @@
 /* Whether a description is asked as a number, a choice or a text. */
+#include "evidenced/synthesis/domain/imported/spelling.h"
 #include "synthesis/formats/sheets/apply/apply.h"
 
 enum { OPTION_BYTES = 60, FEW_OPTIONS = 30, MOST_OPTIONS = 200, VALUES_AN_OPTION = 3 };
@@ -13,6 +14,7 @@ struct survey {
 /* Spellings that differ only in case become the first of them. */
 static void survey_value(const struct evd_sheet_reader *reader, struct survey *survey, struct evd_text *text) {
     enum { INTEGER_DIGITS = 15 };
+    if (evd_imported_spelling_is_unstated(*text)) return; /* any kind of question can lack an answer */
     const struct evd_arena_mark mark = evd_arena_mark(reader->arena);
     const struct evd_text number = survey->has_text ? EVD_TEXT("") : evd_sheet_plain_number(reader, *text);
     survey->has_text |= number.size_bytes == 0 || (begins(*text, "0") && is_digit(char_at(*text, 1)));
@@ -28,8 +30,12 @@ static void survey_value(const struct evd_sheet_reader *reader, struct survey *s
     if (survey->distinct <= MOST_OPTIONS) survey->options[survey->distinct++] = *text;
 }
 
+static bool has_only_numbers(const struct survey *survey) {
+    return !survey->has_text && survey->count > 0;
+}
+
 static enum evd_question_kind kind_of(const struct survey *survey) {
-    if (!survey->has_text) return survey->has_decimals ? EVD_QUESTION_DECIMAL : EVD_QUESTION_INTEGER;
+    if (has_only_numbers(survey)) return survey->has_decimals ? EVD_QUESTION_DECIMAL : EVD_QUESTION_INTEGER;
     const bool has_classes = survey->distinct <= FEW_OPTIONS ? survey->distinct < survey->count
                                                              : survey->distinct <= MOST_OPTIONS &&
                                                                    VALUES_AN_OPTION * survey->distinct <= survey->count;
@@ -68,5 +74,6 @@ void evd_sheet_find_question_kinds(struct evd_sheet_reader *reader) {
         review->characteristics[i].kind = kind_of(&surveys[i]);
     for (size_t at = 0; at < count; at++)
         for (struct evd_imported_value *each = lists[at].items; each < lists[at].items + lists[at].count; each++)
-            if (!surveys[each->characteristic].has_text) each->text = evd_sheet_plain_number(reader, each->text);
+            if (has_only_numbers(&surveys[each->characteristic]))
+                each->text = evd_sheet_plain_number(reader, each->text);
 }

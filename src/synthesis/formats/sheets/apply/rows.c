@@ -51,8 +51,7 @@ static bool has_study_slot(const struct evd_result_sheet *sheet) {
     return sheet->naming->of[EVD_HOLDS_STUDY].count > 0;
 }
 
-/* Empty if the row names no study. */
-static struct evd_text label_of(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
+struct evd_text evd_sheet_row_label(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
     const struct evd_text year = evd_sheet_name(reader, cell_of(place, EVD_HOLDS_YEAR));
     struct evd_text name = name_in(reader, study_text(reader, place));
     if (name.size_bytes > 0 && span_digits(name) == name.size_bytes)
@@ -75,7 +74,7 @@ bool evd_sheet_is_written_label(struct evd_sheet_reader *reader, struct evd_text
         struct evd_result_sheet *sheet = &reader->sheets[i];
         for (size_t at = sheet->first_data_row; at < sheet->row_count; at++) {
             const struct evd_text own =
-                label_of(reader, &(struct evd_sheet_place){.sheet = sheet, .row = &sheet->rows[at]});
+                evd_sheet_row_label(reader, &(struct evd_sheet_place){.sheet = sheet, .row = &sheet->rows[at]});
             *evd_sheet_position(reader, &reader->positions.written_label, &own, 1) = at;
         }
     }
@@ -85,8 +84,10 @@ bool evd_sheet_is_written_label(struct evd_sheet_reader *reader, struct evd_text
 
 bool evd_sheet_names_known_study(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     for (size_t at = sheet->first_data_row; at < sheet->row_count; at++) {
-        const struct evd_sheet_place place = {.sheet = sheet, .row = &sheet->rows[at]};
-        if (evd_sheet_study(reader, &place, label_of(reader, &place), false) != EVD_IMPORTED_NONE) return true;
+        struct evd_sheet_place place = {.sheet = sheet, .row = &sheet->rows[at]};
+        place.label = evd_sheet_row_label(reader, &place);
+        evd_sheet_take_suffix(reader, &place);
+        if (evd_sheet_study(reader, &place, place.label, false) != EVD_IMPORTED_NONE) return true;
     }
     return false;
 }
@@ -144,7 +145,7 @@ static void take_section(struct evd_sheet_reader *reader, struct evd_sheet_place
 /* A row without a study continues the one above. So does a row without an outcome. */
 static void advance(const struct evd_sheet_reader *reader, struct evd_sheet_place *place) {
     const struct evd_recipe_source *slots = place->sheet->naming->of;
-    const struct evd_text label = label_of(reader, place),
+    const struct evd_text label = evd_sheet_row_label(reader, place),
                           outcome = evd_sheet_row_name(reader, place, slots[EVD_HOLDS_OUTCOME], false),
                           time = evd_sheet_row_name(reader, place, slots[EVD_HOLDS_TIME], false),
                           arm = evd_sheet_row_name(reader, place, slots[EVD_HOLDS_ARM], false);
@@ -274,7 +275,7 @@ static bool is_taken_as_total(struct evd_sheet_reader *reader, const struct evd_
                               const struct evd_sheet_sums *sums) {
     static struct evd_imported_option options[] = {OPTION("total", "A total: leave it out"),
                                                    OPTION("data", "A study or an arm of its own")};
-    if (!evd_sheet_sums_match(sums, place) || year_in(label_of(reader, place)) != 0) return false;
+    if (!evd_sheet_sums_match(sums, place) || year_in(evd_sheet_row_label(reader, place)) != 0) return false;
     const struct evd_text row =
         evd_text_print(reader->arena, EVD_TEXT_FMT "%s%lld", EVD_TEXT_ARG(place->sheet->name),
                        place->sheet->name.size_bytes > 0 ? ":" : "", (long long)place->row->number);
@@ -353,6 +354,48 @@ static bool names_exposures(struct evd_sheet_reader *reader, const struct evd_sh
     return names;
 }
 
+static size_t number_of(struct evd_sheet_reader *reader, struct evd_sheet_names *index, const struct evd_text *names,
+                        size_t count, size_t next) {
+    size_t *number = evd_sheet_position(reader, index, names, count);
+    return *number == EVD_IMPORTED_NONE ? (*number = next) : *number;
+}
+
+/* NULL unless each arm has a row, and a person has said that a study's repeated rows are compared in pairs. */
+static const size_t *pairs_of(struct evd_sheet_reader *reader, struct evd_sheet_place place) {
+    const struct evd_result_sheet *sheet = place.sheet;
+    if (sheet->block_count == 0 ||
+        (sheet->by_role[EVD_HOLDS_ARM] == NULL && sheet->by_role[EVD_HOLDS_IS_CONTROL] == NULL) ||
+        !is_listed(evd_sheet_stated_repeats(reader, sheet), "effects|first|studies"))
+        return NULL;
+    struct evd_sheet_arm_row *rows = EVD_NEW_ARRAY(reader->arena, struct evd_sheet_arm_row, sheet->row_count);
+    struct evd_sheet_names groups = {0}, arms = {0};
+    struct evd_text experiment = EVD_TEXT("");
+    size_t count = 0;
+    for (size_t at = sheet->first_data_row; at < sheet->row_count; at++) {
+        place.row = &sheet->rows[at];
+        if (place.row->filled == 1 || skip_reason(sheet, place.row) != NULL) continue;
+        advance(reader, &place);
+        if (place.row->is_filtered || !has_numbers(&place) || evd_sheet_excluding_column(reader, &place) != 0) continue;
+        const struct evd_text named = evd_sheet_joined(reader, &place, EVD_HOLDS_EXPERIMENT);
+        if (named.size_bytes > 0) experiment = named;
+        const struct evd_text names[] = {place.label,
+                                         place.outcome,
+                                         place.time,
+                                         experiment,
+                                         evd_sheet_joined(reader, &place, EVD_HOLDS_UNIT),
+                                         evd_sheet_joined(reader, &place, EVD_HOLDS_SUBGROUP),
+                                         evd_sheet_inherited_text(&place, sheet->by_role[EVD_HOLDS_SCORE]),
+                                         place.arm,
+                                         cell_of(&place, EVD_HOLDS_IS_CONTROL)};
+        rows[count] =
+            (struct evd_sheet_arm_row){.row = place.row,
+                                       .group = number_of(reader, &groups, names, EVD_COUNT_OF(names) - 2, count),
+                                       .arm = number_of(reader, &arms, names, EVD_COUNT_OF(names), count)};
+        count++;
+    }
+    return evd_sheet_find_pairs(reader, sheet, rows, count);
+}
+
 void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet, bool adds_studies) {
     struct evd_sheet_place place = {.sheet = sheet,
                                     .rows_are_experiments = evd_sheet_rows_are_experiments(reader, sheet)};
@@ -367,6 +410,7 @@ void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_shee
         if (sheet->rows[at].filled == 1) place.title = evd_sheet_name(reader, first_text(&sheet->rows[at]));
     evd_sheet_remove_codes(reader, sheet);
     place.names_exposures = names_exposures(reader, &place);
+    const size_t *pairs = pairs_of(reader, place);
     while (end > sheet->first_data_row &&
            (sheet->rows[end - 1].filled == 1 || skip_reason(sheet, &sheet->rows[end - 1]) != NULL))
         end--;
@@ -388,7 +432,7 @@ void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_shee
         } else if (is_lone && uses_title) {
             place.title = evd_sheet_name(reader, first_text(place.row));
         } else if (is_lone && cell_of(&place, EVD_HOLDS_OUTCOME).size_bytes == 0 &&
-                   year_in(label_of(reader, &place)) == 0) {
+                   year_in(evd_sheet_row_label(reader, &place)) == 0) {
             if (place.is_lenient)
                 evd_sheet_omit(reader, sheet, place.row, "The row is a note.");
             else
@@ -402,8 +446,10 @@ void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_shee
             evd_sheet_sums_add(&all, &place);
             if (!is_lone) evd_sheet_sums_add(&section, &place);
             advance(reader, &place);
+            place.pair = pairs == NULL ? 0 : pairs[at];
             if (!is_lone) read_row(reader, place, subgroup, adds_studies);
-            if (is_lone && label_of(reader, &place).size_bytes > 0) read_lone_label(reader, place, adds_studies);
+            if (is_lone && evd_sheet_row_label(reader, &place).size_bytes > 0)
+                read_lone_label(reader, place, adds_studies);
         }
     }
     list_filtered(reader, sheet, filtered, first_filtered);

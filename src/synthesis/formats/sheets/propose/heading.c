@@ -336,12 +336,23 @@ static bool is_prose(const struct words *words, size_t at) {
     return at > 0 && at + 1 < words->count && evd_text_equal(word, EVD_TEXT("or")) && word.bytes[-1] == ' ';
 }
 
-/* "Low dose" and "Control of glucose" name arms, and not a limit, the sample or the control. */
+/* Does a word from this one on name a number? */
+static bool names_number(const struct words *words, size_t at) {
+    while (at < words->count) {
+        const struct term *term = take_term(words, (struct evd_heading_context){0}, &at);
+        if (term != NULL && evd_holds_number(term->role)) return true;
+    }
+    return false;
+}
+
+/* "Low dose", "Group counselling" and "Control of glucose" name arms, and not a limit, the sample or the control. */
 static bool is_in_arm_name(const struct words *words, size_t at) {
     static const char levels[] = "low|high|lower|higher|medium|mid|moderate|standard|full|half|single|double";
     const struct evd_text word = words->items[at], next = at + 1 < words->count ? words->items[at + 1] : EVD_TEXT("");
     if (equals(word, "dose")) return (at > 0 && is_listed(words->items[at - 1], levels)) || span_digits(next) > 0;
     if (equals(word, "control")) return equals(next, "of");
+    if (at == 0 && is_listed(word, "group|arm"))
+        return span_letters(next) > 2 && find_term(words, 1, 1) == NULL && names_number(words, 2);
     if (equals(next, "dose")) return is_listed(word, levels);
     return is_listed(word, "low|high") && span_letters(next) > 2 && !begins(next, "lim") && !begins(next, "val") &&
            !begins(next, "bound") && !equals(next, "end") && find_term(words, at + 1, 1) == NULL;
