@@ -81,7 +81,7 @@ test('each effect keeps its task, which labels its row, and only rows that are a
     question('Task')
       .options!.map(({ label }) => label)
       .sort(),
-    ['Other', 'maths', 'verbal'],
+    ['NR', 'Other', 'maths', 'verbal'],
   );
   const effects = parseRecords(
     (await admin.get(`${path}/forms/${analyses[0]!.definition.formId}/exports/effects.csv`)).text,

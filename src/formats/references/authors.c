@@ -48,10 +48,11 @@ static size_t start_of_last_word(struct evd_text name) {
     return at;
 }
 
-/* `Lund PA` and `Lund PA Jr` do. `Lund Jr` is only a surname. */
+/* `Lund PA`, `Lund PA Jr` and `Lund, Peter, Jr` end a name. `Lund Jr` is only a surname. */
 static bool ends_with_initials(struct evd_text name) {
     size_t at = start_of_last_word(name);
     if (at > 0 && is_suffix(tail(name, at))) {
+        if (contains(name, ",")) return true;
         name = strip(head(name, at));
         at = start_of_last_word(name);
     }

@@ -66,7 +66,8 @@ START_TEST(nothing_is_given_that_the_numbers_do_not_determine) {
         ck_assert(!absolute.has_comparator);
         ck_assert_int_eq(absolute.has_intervention,
                          measure == EVD_META_PROPORTION || measure == EVD_META_FREEMAN_TUKEY);
-        ck_assert_int_eq(absolute.has_difference, measure == EVD_META_RD || measure == EVD_META_MD);
+        ck_assert_int_eq(absolute.has_difference,
+                         measure == EVD_META_RD || measure == EVD_META_MD || measure == EVD_META_NMD);
     }
     ck_assert(!effect_of(EVD_META_RR, effect, 0).has_difference);
     ck_assert(!effect_of(EVD_META_OR, effect, 1).has_difference);

@@ -52,7 +52,8 @@ START_TEST(the_traits_of_a_row_agree) {
     for (enum evd_meta_measure id = 0; id < EVD_META_MEASURE_COUNT; id++) {
         const struct evd_meta_measure_info *measure = evd_meta_measure_info(id);
         ck_assert_int_eq(measure->is_ratio, measure->has_comparator && measure->scale == EVD_META_LOG);
-        ck_assert_int_eq(measure->assumption != EVD_ASSUMES_NOTHING, measure->has_comparator);
+        ck_assert_int_eq(measure->assumption != EVD_ASSUMES_NOTHING,
+                         measure->has_comparator && !measure->is_normalised);
         ck_assert_int_eq(measure->change_scores != EVD_CHANGES_NOT_APPLICABLE, measure->kind == EVD_META_MEANS);
         ck_assert_int_eq(measure->strata != EVD_STRATA_INVERSE_VARIANCE, evd_meta_kind_has_counts(measure->kind));
     }

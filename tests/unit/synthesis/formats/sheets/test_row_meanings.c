@@ -241,12 +241,14 @@ END_TEST
 
 START_TEST(labels_that_differ_after_the_year_are_one_study_if_a_person_says_so) {
     static const struct example doubts[] = {
-        {KNEES, LOWER, "suffixes"},
+        {KNEES, LOWER, "suffixes=experiments"},
         {"Pain\nStudy,Cases,N\nLund 2020 left,1,9\nBerg 2019,2,9\n\nFalls\nStudy,Events,Total\nLund 2020 "
          "right,2,9\nBerg 2019,3,9",
-         LOWER, "recipes=confirm suffixes"},
-        {"Author,Cases,N\nLund 2020 left,1,9\nLund 2020 right,2,9", LOWER, "suffixes"},
-        {"Study,Cases,N\nLund 2020,1,9\nLund 2020 per protocol,1,8", LOWER, "suffixes"},
+         LOWER, "recipes=confirm suffixes=experiments"},
+        {"Author,Cases,N\nLund 2020 left,1,9\nLund 2020 right,2,9", LOWER, "suffixes=experiments"},
+        {"Study,Cases,N\nLund 2020,1,9\nLund 2020 per protocol,1,8", LOWER, "suffixes=experiments"},
+        {"Study,Cases,N\nLund_2020,1,9\nLÜND et al. (2020),2,9", LOWER, "suffixes=experiments"},
+        {"Study,Cases,N\nLund 2020-1,1,9\nLund 2020-2,2,9", LOWER, "suffixes=experiments"},
         {"Study,Cases,N\nLund 2020a left,1,9\nLund 2020b right,2,9", LOWER, ""},
         {"Study,Cases,N\nLund 2020 a,1,9\nLund 2020 (b),2,9", LOWER, ""},
     };
