@@ -487,7 +487,7 @@ const importBody = {
 function requestBody(command) {
   if (!command.references)
     return { required: tables.types[command.request].some(field => field.need !== 'optional'), content: { 'application/json': { schema: structure(command.request, true), example: words('operations', command.name, 'request') } } };
-  const binaryTypes = command.storesFile ? ['application/pdf', 'application/octet-stream'] : ['LoadProject', 'UploadOutsideFigure'].includes(command.name) && ['application/octet-stream'];
+  const binaryTypes = command.storesFile ? ['application/pdf', 'application/octet-stream'] : ['LoadProject', 'UploadOutsideFigure', 'UploadScriptFile'].includes(command.name) && ['application/octet-stream'];
   const file = { schema: { type: 'string', ...(binaryTypes && { format: 'binary' }) } };
   const example = { ...file, example: words('operations', command.name, 'request') };
   const content = Object.fromEntries((binaryTypes || fileTypes).map((type, i) => [type, i === 0 ? example : file]));

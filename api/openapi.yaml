@@ -189,7 +189,7 @@ tags:
   - name: Summary of findings
     description: Tables of outcomes with absolute effects and GRADE ratings. See docs/methods/certainty.md.
   - name: Syntheses
-    description: Counts of studies, themes and outside results, which pool nothing. See docs/guide/without-pooling.md.
+    description: Counts of studies, themes, and the results of your own scripts. See docs/guide/without-pooling.md.
   - name: Tags
     description: Members' private or shared labels on studies. See docs/guide/searches.md#finding-studies.
   - name: Versions
@@ -27930,6 +27930,7 @@ paths:
         - SizeLimitExceeded
         - CommandDigestMismatch
         - AlreadyDecided
+        - ValidationFailed
         - Malformed
         - NotFound
         - StoreUnavailable
@@ -28175,7 +28176,9 @@ paths:
         - Syntheses
       summary: Replace a synthesis's definition
       description: |-
-        It keeps its kind. A result as of an earlier time keeps the earlier definition.
+        It keeps its kind. A result as of an earlier time keeps the earlier definition. To add a script's run, upload each of
+        its files and list them in `script.run`. If one is wrong, the whole run is refused, with the file and the line.
+        A run of data that have since changed is accepted, and marked as outdated.
 
         Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
@@ -28339,7 +28342,7 @@ paths:
       description: |-
         The body is a PNG or JPEG file of at most 16,000 pixels a side and 100 million in all, whose content shows its
         format. It is decoded, and anything else is `ValidationFailed`. The receipt's id is the `figureId`, and is the same
-        for the same bytes. A project holds at most 200 figures, and 64 MiB of them. A manuscript shows 24 MiB of them.
+        for the same bytes. A project holds at most 2,000 figures and files of runs, and 256 MiB of them. A manuscript shows 24 MiB of them.
         The bytes are kept as they are, with any metadata, until the project is deleted.
 
         Needs the role `admin` or `reconciler`. The body has at most 7 MiB.
@@ -28408,6 +28411,175 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/script-files:
+    post:
+      operationId: uploadScriptFile
+      tags:
+        - Syntheses
+      summary: Upload a file of a script's run
+      description: |-
+        The body is the file, which must suit its `path`. The same bytes get the same id, and count once toward the
+        limits of UploadOutsideFigure. Text is UTF-8. A run has these paths:
+
+        - `read/NAME.csv`: the cells that the script read of an input, unchanged, with `study_id` and `study`. At least one.
+        - `values.csv`: up to 500 rows with a unique `term` and an `estimate`. Optional columns are `conf.low`, `conf.high`, `p.value`,
+          `measure`, `studies`, `participants`, `digits` (2) and `interval` ("95% CI"). Others are ignored. `NA` is an empty cell.
+        - `tables/NAME.csv`: headings, and up to 500 rows of 30 cells.
+        - `figures/NAME.png`, `.jpg` or `.jpeg`.
+        - `scripts/NAME`: any text.
+
+        Needs the role `admin` or `reconciler`. The body has at most 7 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: path
+          in: query
+          description: Required. The path of a file in a run, such as `values.csv` or `figures/network.png`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+            example: "term,estimate\r\nDrug v placebo,0.8"
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/RequestDisclosureConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: UploadScriptFile
+      x-capability: export
+      x-max-bytes: 7340032
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/syntheses/{synthesis}/run-preview:
+    post:
+      operationId: previewRun
+      tags:
+        - Syntheses
+      summary: Compare a run with the stored one
+      description: |-
+        Stores nothing, and refuses what UpdateSynthesis would refuse of this run.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Synthesis"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PreviewRunRequest"
+            example:
+              files:
+                - path: read/network.csv
+                  id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                - path: values.csv
+                  id: 8d3f4a5b-6c7d-8e8f-80a1-2b3c4d5e6f70
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RunComparison"
+              example:
+                values:
+                  - term: Drug v placebo
+                    status: changed
+                    before: OR 0.80 (95% CI 0.65 to 0.98)
+                    after: OR 0.83 (95% CI 0.68 to 1.01)
+                files:
+                  - path: read/network.csv
+                    status: changed
+                  - path: values.csv
+                    status: changed
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/PreviewProjectImportConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PreviewRun
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
         - OutOfMemory
   /v1/projects/{project}/stages/{stage}/change-requests:
     post:
@@ -35098,6 +35270,169 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: ExportSynthesisFigure
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/syntheses/{synthesis}/folder.zip:
+    get:
+      operationId: exportScriptFolder
+      tags:
+        - Syntheses
+      summary: Download the folder in which a script runs
+      description: |-
+        It has `data/NAME.csv` for each input, an RStudio project, `evidenced.R`, `evidenced.py`, and the scripts of the stored
+        run or else a starter. NotFound if an input has no data, as when its analysis was deleted.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Synthesis"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/exports.md#as-of-exports`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. It is made in pieces, and may take minutes.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `application/zip`.
+            application/zip:
+              schema:
+                type: string
+                format: binary
+              example: PK …
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportScriptFolder
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/syntheses/{synthesis}/file:
+    get:
+      operationId: exportRunFile
+      tags:
+        - Syntheses
+      summary: Download a file of a script's run
+      description: |-
+        It has the bytes that were uploaded.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Synthesis"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/exports.md#as-of-exports`.
+          schema:
+            type: string
+        - name: path
+          in: query
+          description: Required. The path of a file in a run, such as `values.csv` or `figures/network.png`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. It is made in pieces, and may take minutes.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Body-Length:
+              $ref: "#/components/headers/BodyLength"
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+              example: term,estimate
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportRunFile
       x-capability: export
       x-outcomes:
         - RetryableConflict
@@ -42535,6 +42870,29 @@ components:
           maxLength: 100
           x-max-bytes: 100
           description: The id of the tool that it replaces for its `designs`.
+    CellChange:
+      type: object
+      description: A cell that differs from a run's copy.
+      required:
+        - column
+        - before
+        - after
+      properties:
+        column:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its column.
+        before:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What the run read.
+        after:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What it holds at the cut.
     ChangeDirection:
       type: object
       description: The direction of changes from baseline, as they were entered.
@@ -46599,6 +46957,7 @@ components:
         - `invalidAnalysis`: The settings of the analysis do not fit together.
         - `omittedSetting`: The update omits a stored setting. Send it too, or null to clear it.
         - `invalidSynthesis`: The settings of the synthesis do not fit together.
+        - `invalidRun`: A file of the script's output cannot be used.
         - `invalidGradeTable`: The settings of the summary of findings do not fit together.
         - `invalidRating`: The rating does not follow the rules of GRADE.
         - `notAUuid`: This cell must hold an id (a UUID).
@@ -46819,6 +47178,7 @@ components:
         - invalidAnalysis
         - omittedSetting
         - invalidSynthesis
+        - invalidRun
         - invalidGradeTable
         - invalidRating
         - notAUuid
@@ -50406,7 +50766,7 @@ components:
         outsideResultId:
           type: string
           format: uuid
-          description: The synthesis of an outside result, which gives a narrative its estimate, studies and participants.
+          description: A script or an outside result, which gives a narrative its estimate, studies and participants.
         subgroup:
           type: string
           maxLength: 2000
@@ -50464,6 +50824,11 @@ components:
           x-max-bytes: 400
           description: The outcome as it reads inside its conclusion. For counts, rates and hazards it names the event, as in "the
             risk of death from stroke". Phrases do not follow a rename.
+        term:
+          type: string
+          maxLength: 300
+          x-max-bytes: 300
+          description: Which value of that script's run the row shows. It cannot be rated while the run is outdated.
     GradeRowInput:
       type: object
       description: One outcome, with an analysis or a narrative. A setting that the analysis's measure does not use is ignored.
@@ -50499,7 +50864,7 @@ components:
             - string
             - "null"
           format: uuid
-          description: The synthesis of an outside result, which gives a narrative its estimate, studies and participants.
+          description: A script or an outside result, which gives a narrative its estimate, studies and participants.
         subgroup:
           type:
             - string
@@ -50577,6 +50942,13 @@ components:
           x-max-bytes: 400
           description: The outcome as it reads inside its conclusion. For counts, rates and hazards it names the event, as in "the
             risk of death from stroke". Phrases do not follow a rename.
+        term:
+          type:
+            - string
+            - "null"
+          maxLength: 300
+          x-max-bytes: 300
+          description: Which value of that script's run the row shows. It cannot be rated while the run is outdated.
       additionalProperties: false
     GradeRowView:
       type: object
@@ -51628,6 +52000,100 @@ components:
         - keep
         - needsUpdating
         - null
+    InputChange:
+      type: object
+      description: A study that differs from a run's copy.
+      required:
+        - studyId
+        - label
+        - status
+        - cells
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        label:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its label.
+        status:
+          $ref: "#/components/schemas/AnalysisChangeStatus"
+          description: How it differs.
+        cells:
+          type: array
+          maxItems: 30
+          items:
+            $ref: "#/components/schemas/CellChange"
+          description: Up to 30 cells of a changed study.
+        rowsAdded:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many more rows a changed study has.
+        rowsRemoved:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many fewer.
+    InputState:
+      type: object
+      description: An input, compared with the run's copy. Cells compare as text, in the copy's columns. Order does not count.
+      required:
+        - name
+        - studyCount
+        - columns
+        - readColumns
+        - outdated
+        - changeCount
+        - changes
+      properties:
+        name:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its name.
+        problem:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Why it has no data.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its studies at the cut.
+        columns:
+          type: array
+          maxItems: 2147483647
+          items:
+            type: string
+            maxLength: 20000
+            x-max-bytes: 20000
+          description: Its columns at the cut.
+        readColumns:
+          type: array
+          maxItems: 2147483647
+          items:
+            type: string
+            maxLength: 20000
+            x-max-bytes: 20000
+          description: Those that the run read.
+        outdated:
+          type: boolean
+          description: It outdates the run.
+        changeCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies that differ.
+        changes:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/InputChange"
+          description: The first 200 of them.
     InstancePair:
       type: object
       description: Treats one unit instance as another.
@@ -56151,7 +56617,7 @@ components:
       additionalProperties: false
     OutsideExport:
       type: string
-      description: The export that an outside result was computed from.
+      description: An analysis's network, an analysis's rows, or a form's results.
       enum:
         - network
         - rows
@@ -57419,6 +57885,19 @@ components:
           outcome: PreviewDigestChanged
           retryable: false
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    PreviewRunRequest:
+      type: object
+      description: A run that is not added yet.
+      required:
+        - files
+      properties:
+        files:
+          type: array
+          maxItems: 60
+          items:
+            $ref: "#/components/schemas/RunFileInput"
+          description: Its uploaded files.
+      additionalProperties: false
     PreviousAnswer:
       type: object
       description: A candidate's value when a choice was made.
@@ -61318,7 +61797,8 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: Identifies it at every time. That of a total is the analysis's id.
+          description: Identifies it at every time. That of a total is the analysis's id, and that of a script's value is
+            `SYNTHESIS/TERM`.
         name:
           type: string
           maxLength: 2000
@@ -61332,7 +61812,8 @@ components:
             `test`, `outside`, `absolute` or `numberNeeded`."
         main:
           type: boolean
-          description: It is the total of a main analysis, a subtotal of one without a total, or an outside result.
+          description: It is the total of a main analysis, a subtotal of one without a total, or a value of a script that is in
+            the paper.
         measure:
           type: string
           maxLength: 100
@@ -61405,6 +61886,9 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: Likewise.
+        outdated:
+          type: boolean
+          description: It is of a script whose data have changed since its run.
     ResultsNotPooled:
       type: object
       description: The results that are in no analysis.
@@ -62528,6 +63012,108 @@ components:
         - removed
         - stayed
         - empty
+    RunComparison:
+      type: object
+      description: How a run differs from the stored one.
+      required:
+        - values
+        - files
+      properties:
+        values:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/ValueChange"
+          description: Those of the new run, and then the deleted ones.
+        files:
+          type: array
+          maxItems: 120
+          items:
+            $ref: "#/components/schemas/RunFileChange"
+          description: Likewise.
+    RunFigure:
+      type: object
+      description: A figure of a run.
+      required:
+        - name
+        - place
+        - fileId
+      properties:
+        name:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: Its name.
+        place:
+          $ref: "#/components/schemas/ScriptPlace"
+          description: Where the manuscript shows it.
+        caption:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its caption.
+        fileId:
+          type: string
+          format: uuid
+          description: Its file.
+        svg:
+          type: string
+          maxLength: 67108864
+          x-max-bytes: 67108864
+          description: A page that holds the image.
+        leftOut:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Why it has none.
+    RunFile:
+      type: object
+      description: A file of a run.
+      required:
+        - path
+        - id
+      properties:
+        path:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: Its path in the output folder.
+        id:
+          type: string
+          format: uuid
+          description: From the receipt of UploadScriptFile.
+    RunFileChange:
+      type: object
+      description: A file in two runs.
+      required:
+        - path
+        - status
+      properties:
+        path:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: Its path.
+        status:
+          $ref: "#/components/schemas/AnalysisChangeStatus"
+          description: Whether it changed.
+    RunFileInput:
+      type: object
+      description: A file of a run.
+      required:
+        - path
+        - id
+      properties:
+        path:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: Its path in the output folder.
+        id:
+          type: string
+          format: uuid
+          description: From the receipt of UploadScriptFile.
+      additionalProperties: false
     RunKind:
       type: string
       description: How a piece of text is set. A `footnoteMark` is raised, and a `gap` asks for what the records lack.
@@ -62540,6 +63126,191 @@ components:
         - citation
         - crossReference
         - gap
+    RunStudy:
+      type: object
+      description: A study that a run read.
+      required:
+        - id
+        - label
+        - dataId
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        label:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its label in the copy.
+        dataId:
+          type: string
+          format: uuid
+          description: A digest of its rows there.
+    RunSummary:
+      type: object
+      description: What a version keeps of a run, besides its manuscript.
+      required:
+        - outdated
+        - values
+        - files
+        - studies
+      properties:
+        outdated:
+          type: boolean
+          description: It was outdated.
+        values:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/RunValue"
+          description: Its values.
+        files:
+          type: array
+          maxItems: 60
+          items:
+            $ref: "#/components/schemas/RunFile"
+          description: Its files.
+        studies:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/RunStudy"
+          description: Those that it read.
+    RunTable:
+      type: object
+      description: A table of a run. Its cells are text, and never markup.
+      required:
+        - name
+        - place
+        - fileId
+        - headings
+        - rows
+      properties:
+        name:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: Its name.
+        place:
+          $ref: "#/components/schemas/ScriptPlace"
+          description: Where the manuscript shows it.
+        caption:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its caption.
+        fileId:
+          type: string
+          format: uuid
+          description: Its file.
+        headings:
+          type: array
+          maxItems: 30
+          items:
+            type: string
+            maxLength: 20000
+            x-max-bytes: 20000
+          description: Its first row.
+        rows:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/RunTableRow"
+          description: The others.
+        leftOut:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Why it has no cells here.
+    RunTableRow:
+      type: object
+      description: A row of such a table.
+      required:
+        - cells
+      properties:
+        cells:
+          type: array
+          maxItems: 30
+          items:
+            type: string
+            maxLength: 20000
+            x-max-bytes: 20000
+          description: One for each heading.
+    RunValue:
+      type: object
+      description: A line of `values.csv`. Its decimals have up to 10 significant digits.
+      required:
+        - term
+        - estimate
+        - interval
+        - estimateText
+        - text
+        - place
+      properties:
+        term:
+          type: string
+          maxLength: 300
+          x-max-bytes: 300
+          description: Its name.
+        measure:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Such as `OR`.
+        estimate:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The estimate.
+        lower:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The lower limit.
+        upper:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The upper limit.
+        p:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The p value.
+        studies:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its studies.
+        participants:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its participants.
+        interval:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: What the limits are, such as "95% CI".
+        estimateText:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The estimate as it is printed.
+        limitsText:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: The limits likewise.
+        text:
+          type: string
+          maxLength: 600
+          x-max-bytes: 600
+          description: The whole value likewise.
+        place:
+          $ref: "#/components/schemas/ScriptPlace"
+          description: Where the manuscript shows it.
     SaveRequest:
       type: object
       description: What changed since `baseVersion`.
@@ -62911,6 +63682,363 @@ components:
         hidden:
           type: boolean
           description: Strict blinding hides a colleague's vote from the caller, who could ask to see it.
+    ScriptDefinition:
+      type: object
+      description: An analysis that you run in R or Python. The daemon runs nothing. See docs/guide/own-script.md.
+      required:
+        - inputs
+      properties:
+        inputs:
+          type: array
+          maxItems: 8
+          items:
+            $ref: "#/components/schemas/ScriptInput"
+          description: The data that it reads.
+        starter:
+          $ref: "#/components/schemas/ScriptStarter"
+          description: What the folder has until a run has scripts. By default, one that suits the first input.
+        method:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: How it computes its results.
+        text:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: What they show.
+        items:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/ScriptItem"
+          description: Where its values, tables and figures are shown. They may name what only a later run has.
+        run:
+          $ref: "#/components/schemas/ScriptRun"
+          description: Its output.
+        needsRereading:
+          type: boolean
+          description: Set by the daemon when a run changes the values under an unchanged text. Editing the text or `textReread`
+            clears it.
+    ScriptDefinitionInputOrNull:
+      type:
+        - object
+        - "null"
+      description: An analysis that you run in R or Python. The daemon runs nothing. See docs/guide/own-script.md.
+      required:
+        - inputs
+      properties:
+        inputs:
+          type: array
+          maxItems: 8
+          items:
+            $ref: "#/components/schemas/ScriptInputInput"
+          description: The data that it reads.
+        starter:
+          $ref: "#/components/schemas/ScriptStarterOrNull"
+          description: What the folder has until a run has scripts. By default, one that suits the first input.
+        method:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: How it computes its results.
+        text:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: What they show.
+        items:
+          type:
+            - array
+            - "null"
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/ScriptItemInput"
+          description: Where its values, tables and figures are shown. They may name what only a later run has.
+        run:
+          $ref: "#/components/schemas/ScriptRunInputOrNull"
+          description: Its output.
+        needsRereading:
+          type:
+            - boolean
+            - "null"
+          description: Set by the daemon when a run changes the values under an unchanged text. Editing the text or `textReread`
+            clears it.
+      additionalProperties: false
+    ScriptInput:
+      type: object
+      description: |-
+        A table for a script, with `study_id`, `study`, `year`, the numbers, and each description under its label. Empty columns are left out.
+        A network has the columns of `network.csv`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm` and `scale`.
+        A form's results have a line for each arm's result or estimate, with names such as `outcome`, `events`, `n`, `mean`, `tp` and `yi`.
+      required:
+        - name
+        - export
+      properties:
+        name:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The name of its file. Letters from A to Z, digits and `_`.
+        export:
+          $ref: "#/components/schemas/OutsideExport"
+          description: Which data.
+        analysisId:
+          type: string
+          format: uuid
+          description: The analysis, for its rows or its network.
+        formId:
+          type: string
+          format: uuid
+          description: The form, for its results.
+        outcome:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Only the form's results of the outcome with this name.
+    ScriptInputInput:
+      type: object
+      description: |-
+        A table for a script, with `study_id`, `study`, `year`, the numbers, and each description under its label. Empty columns are left out.
+        A network has the columns of `network.csv`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm` and `scale`.
+        A form's results have a line for each arm's result or estimate, with names such as `outcome`, `events`, `n`, `mean`, `tp` and `yi`.
+      required:
+        - name
+        - export
+      properties:
+        name:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The name of its file. Letters from A to Z, digits and `_`.
+        export:
+          $ref: "#/components/schemas/OutsideExport"
+          description: Which data.
+        analysisId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The analysis, for its rows or its network.
+        formId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The form, for its results.
+        outcome:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Only the form's results of the outcome with this name.
+      additionalProperties: false
+    ScriptItem:
+      type: object
+      description: The choices for one value, table or figure. They carry over to the next run.
+      required:
+        - kind
+        - name
+      properties:
+        kind:
+          $ref: "#/components/schemas/ScriptItemKind"
+          description: What it is.
+        name:
+          type: string
+          maxLength: 300
+          x-max-bytes: 300
+          description: A value's term, or a file's name without its folder and extension.
+        place:
+          $ref: "#/components/schemas/ScriptPlace"
+          description: By default, the supplement.
+        caption:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Of a table or figure.
+    ScriptItemInput:
+      type: object
+      description: The choices for one value, table or figure. They carry over to the next run.
+      required:
+        - kind
+        - name
+      properties:
+        kind:
+          $ref: "#/components/schemas/ScriptItemKind"
+          description: What it is.
+        name:
+          type: string
+          maxLength: 300
+          x-max-bytes: 300
+          description: A value's term, or a file's name without its folder and extension.
+        place:
+          $ref: "#/components/schemas/ScriptPlaceOrNull"
+          description: By default, the supplement.
+        caption:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Of a table or figure.
+      additionalProperties: false
+    ScriptItemKind:
+      type: string
+      description: What a run of a script gives.
+      enum:
+        - value
+        - table
+        - figure
+    ScriptPlace:
+      type: string
+      description: Where the manuscript shows it.
+      enum:
+        - paper
+        - supplement
+        - nowhere
+    ScriptPlaceOrNull:
+      type:
+        - string
+        - "null"
+      description: Where the manuscript shows it.
+      enum:
+        - paper
+        - supplement
+        - nowhere
+        - null
+    ScriptResult:
+      type: object
+      description: A script's run beside the review's data.
+      required:
+        - asOf
+        - hasRun
+        - outdated
+        - typed
+        - studyCount
+        - inputs
+        - values
+        - tables
+        - figures
+      properties:
+        asOf:
+          type: string
+          format: date-time
+          description: The cut. With it, ExportScriptFolder gives these data.
+        hasRun:
+          type: boolean
+          description: A run was added.
+        outdated:
+          type: boolean
+          description: An input differs from the run's copy of it, or can no longer be made.
+        typed:
+          type: boolean
+          description: The run has no scripts.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies that the run read.
+        inputs:
+          type: array
+          maxItems: 16
+          items:
+            $ref: "#/components/schemas/InputState"
+          description: Those of the definition, and then any that only the run has.
+        values:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/RunValue"
+          description: In the order of `values.csv`.
+        tables:
+          type: array
+          maxItems: 60
+          items:
+            $ref: "#/components/schemas/RunTable"
+          description: In the order of the run's files.
+        figures:
+          type: array
+          maxItems: 60
+          items:
+            $ref: "#/components/schemas/RunFigure"
+          description: Likewise.
+    ScriptRun:
+      type: object
+      description: The output of a script.
+      required:
+        - files
+      properties:
+        files:
+          type: array
+          maxItems: 60
+          items:
+            $ref: "#/components/schemas/RunFile"
+          description: Its files, as UploadScriptFile describes them.
+        addedBy:
+          type: string
+          format: uuid
+          description: Set by the daemon.
+        addedAt:
+          type: string
+          format: date-time
+          description: Set by the daemon.
+    ScriptRunInputOrNull:
+      type:
+        - object
+        - "null"
+      description: The output of a script.
+      required:
+        - files
+      properties:
+        files:
+          type: array
+          maxItems: 60
+          items:
+            $ref: "#/components/schemas/RunFileInput"
+          description: Its files, as UploadScriptFile describes them.
+        addedBy:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Set by the daemon.
+        addedAt:
+          type:
+            - string
+            - "null"
+          format: date-time
+          description: Set by the daemon.
+      additionalProperties: false
+    ScriptStarter:
+      type: string
+      description: A script to begin from. `network` reads a network, `diagnostic` a form's results, `blank` anything, and the
+        others an analysis's rows. Without such an input, the folder has `blank`.
+      enum:
+        - pairwise
+        - network
+        - diagnostic
+        - spline
+        - python
+        - blank
+    ScriptStarterOrNull:
+      type:
+        - string
+        - "null"
+      description: A script to begin from. `network` reads a network, `diagnostic` a form's results, `blank` anything, and the
+        others an analysis's rows. Without such an input, the folder has `blank`.
+      enum:
+        - pairwise
+        - network
+        - diagnostic
+        - spline
+        - python
+        - blank
+        - null
     SearchDetails:
       type: object
       description: How a search was run.
@@ -66071,7 +67199,10 @@ components:
           description: Extracted statements grouped into themes.
         outside:
           $ref: "#/components/schemas/OutsideDefinition"
-          description: A result that another program computed.
+          description: A typed result with only a digest of its data. Use `script` for a new one, or to replace it.
+        script:
+          $ref: "#/components/schemas/ScriptDefinition"
+          description: An analysis in R or Python.
     SynthesisDefinitionInput:
       type: object
       description: A synthesis that pools nothing. It has a name and exactly one other member.
@@ -66092,7 +67223,10 @@ components:
           description: Extracted statements grouped into themes.
         outside:
           $ref: "#/components/schemas/OutsideDefinitionInputOrNull"
-          description: A result that another program computed.
+          description: A typed result with only a digest of its data. Use `script` for a new one, or to replace it.
+        script:
+          $ref: "#/components/schemas/ScriptDefinitionInputOrNull"
+          description: An analysis in R or Python.
       additionalProperties: false
     SynthesisGroup:
       type: object
@@ -66168,10 +67302,14 @@ components:
           description: The statements of a synthesis of themes. Each theme is one of the summary's groups.
         outside:
           $ref: "#/components/schemas/OutsideResult"
-          description: The state of an outside result.
+          description: The digests of a definition's `outside`.
         retractions:
           $ref: "#/components/schemas/SynthesisRetractions"
           description: Absent if none of its studies has a retracted report, or if it is an outdated outside result.
+        script:
+          $ref: "#/components/schemas/ScriptResult"
+          description: The run of a script, and whether it is outdated. A definition's `outside` is also presented so, with one
+            input and a value without a term.
     SynthesisRetractions:
       type: object
       description: The studies of a synthesis that have a retracted report. They still count in it.
@@ -66243,6 +67381,9 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: The limit that it exceeds. It then has no text and no groups.
+        run:
+          $ref: "#/components/schemas/RunSummary"
+          description: The run of a script.
     TagList:
       type: object
       description: Tags, sorted by name.
@@ -67386,6 +68527,11 @@ components:
         definition:
           $ref: "#/components/schemas/SynthesisDefinitionInput"
           description: What it shows.
+        textReread:
+          type:
+            - boolean
+            - "null"
+          description: You have reread a script's text beside its new values.
       additionalProperties: false
     UpgradeRequest:
       type: object
@@ -67703,6 +68849,31 @@ components:
           format: int64
           minimum: 0
           description: How many answers were validated.
+    ValueChange:
+      type: object
+      description: A value in two runs.
+      required:
+        - term
+        - status
+      properties:
+        term:
+          type: string
+          maxLength: 300
+          x-max-bytes: 300
+          description: Its name.
+        status:
+          $ref: "#/components/schemas/AnalysisChangeStatus"
+          description: It has changed if it is printed differently.
+        before:
+          type: string
+          maxLength: 700
+          x-max-bytes: 700
+          description: As it was printed.
+        after:
+          type: string
+          maxLength: 700
+          x-max-bytes: 700
+          description: As it will be.
     Verdict:
       type: string
       description: A screening decision.
@@ -69556,6 +70727,7 @@ components:
         - `SizeLimitExceeded`: Too large.
         - `CommandDigestMismatch`: The Idempotency-Key was used before.
         - `AlreadyDecided`: Already decided.
+        - `ValidationFailed`: The content is not valid.
       headers:
         X-Request-Id:
           $ref: "#/components/headers/RequestId"
@@ -69573,6 +70745,7 @@ components:
               - $ref: "#/components/schemas/SizeLimitExceeded"
               - $ref: "#/components/schemas/CommandDigestMismatch"
               - $ref: "#/components/schemas/AlreadyDecided"
+              - $ref: "#/components/schemas/ValidationFailed"
             discriminator:
               propertyName: outcome
               mapping:
@@ -69584,6 +70757,7 @@ components:
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                 AlreadyDecided: "#/components/schemas/AlreadyDecided"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     CorrectStudyConflict:
       description: |-
         - `StaleBase`: The base version has changed.

@@ -40,7 +40,7 @@ static void show_warnings(struct evd_ctl *ctl, const json_t *view) {
     for (size_t i = 0; i < EVD_COUNT_OF(kinds); i++)
         if (json_object_get(kinds[i], "problem") != NULL)
             evd_ctl_complain(ctl, "Warning: %s", evd_ctl_member(kinds[i], "problem"));
-    if (json_is_true(json_object_get(outside, "outdated")))
+    if (json_is_true(json_object_get(json_object_get(view, "script"), "outdated")))
         evd_ctl_complain(ctl, "Warning: Its data have changed since it was entered.");
 }
 
@@ -72,7 +72,7 @@ static enum evd_ctl_exit create(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_synthesis_create = {
     EVD_CTL_PROJECT_VERB("synthesis create", "FILE", FILE, 1, EVD_CTL_CHANGING, 0),
     .summary = "Store a synthesis, and print its id.",
-    .details = "FILE is JSON with a definition, which has a name and one of counts, themes and outside.",
+    .details = "FILE is JSON with a definition, which has a name and one of counts, themes and script.",
     .run = create,
 };
 

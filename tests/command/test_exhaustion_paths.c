@@ -85,14 +85,20 @@ static void ask_for(const struct evd_command *command, struct evd_ids ids, evd_u
     reply_done(&reply);
 }
 
-static void view(const struct evd_command *command, struct evd_ids ids, evd_uuid who) {
+static void view_with(const struct evd_command *command, struct evd_ids ids, evd_uuid who,
+                      const struct evd_argument *arguments) {
     struct asked *asked = asked_new(&house, command, ids, who, evd_uuid_nil(), NULL);
+    if (arguments != NULL) asked_call(asked)->arguments = arguments;
     struct streamed streamed = {0};
     while (asked_piece(asked, &streamed)) {
     }
     ck_assert_msg(streamed.code == EVD_OK, "%s: %s", command->name, evd_outcome_entry_of(streamed.code)->name);
     streamed_done(&streamed);
     asked_drop(asked);
+}
+
+static void view(const struct evd_command *command, struct evd_ids ids, evd_uuid who) {
+    view_with(command, ids, who, NULL);
 }
 
 static void set_up(void) {
@@ -415,6 +421,24 @@ static void export_network(struct evd_ids ids, const char *form) {
     view(&evd_command_export_analysis_network, ids, house.admin);
 }
 
+static void export_script(struct evd_ids ids, const char *form) {
+    const struct evd_text path = EVD_TEXT("read/d.csv");
+    struct asked *asked =
+        asked_new(&house, &evd_command_upload_script_file, ids, house.admin, command_id(930080), "study_id,study");
+    asked_call(asked)->arguments = &(struct evd_argument){.texts = &path, .count = 1};
+    asked_go(asked);
+    struct reply upload = asked_end(asked);
+    char *body = json_of("{'definition':{'name':'S','script':{'inputs':[{'name':'d','export':'results','formId':'%s'}],"
+                         "'run':{'files':[{'path':'read/d.csv','id':'%s'}]}}}}",
+                         form, text_of(&upload, "id"));
+    ids.synthesis = create(&evd_command_create_synthesis, ids.project, 930081, body);
+    free(body);
+    reply_done(&upload);
+    view(&evd_command_export_script_folder, ids, house.admin);
+    view_with(&evd_command_export_run_file, ids, house.admin,
+              (struct evd_argument[]){{0}, {.texts = &path, .count = 1}});
+}
+
 static void analyse(void) {
     char form[EVD_UUID_TEXT_BYTES + 1];
     struct evd_ids ids = {.project = create(&evd_command_create_project, evd_uuid_nil(), 930001, "{\"name\":\"A\"}")};
@@ -473,6 +497,7 @@ static void analyse(void) {
     view(&evd_command_export_synthesis_table, ids, house.admin);
     view(&evd_command_export_synthesis_figure, ids, house.admin);
     export_network(ids, form);
+    export_script(ids, form);
     update(ids);
 }
 

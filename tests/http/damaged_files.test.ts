@@ -87,6 +87,13 @@ const ROUTES: Record<string, (review: Review) => Route | Promise<Route>> = {
     samples: { 'figure.png': png(40, 30), 'figure.jpg': JPEG },
     excesses: [[/16,?000/, () => png(16001, 1)]],
   }),
+  uploadScriptFile: ({ path }) => ({
+    path: `${path}/script-files?path=values.csv`,
+    samples: {
+      'values.csv': Buffer.from('term,estimate,conf.low,conf.high\r\n"A, B",0.8,0.5,1.2\r\nC,1e-3,NA,NA\r\n'),
+    },
+    excesses: [[/500 rows/, () => `term,estimate\n${'A,1\n'.repeat(501)}`]],
+  }),
   loadRetractionList() {
     const [header, row] = RETRACTIONS.split('\n') as [string, string];
     return {
@@ -176,7 +183,7 @@ test('a cut RevMan file, an open quotation mark and 5,001 studies are each refus
 });
 
 /** Their files are stored or read as bytes. */
-const BINARY_ROUTES = ['uploadFile', 'uploadOutsideFigure', 'loadProject'];
+const BINARY_ROUTES = ['uploadFile', 'uploadOutsideFigure', 'uploadScriptFile', 'loadProject'];
 
 test('a RevMan package asks for the encoding of the one entry that is not UTF-8', async () => {
   const { admin } = await Review.create(daemon);

@@ -14,7 +14,6 @@ import {
   NETWORK,
   networkSheet,
   outsideResult,
-  paddedPng,
   png,
   trialOf,
   undecodablePng,
@@ -280,21 +279,6 @@ test('what is no figure, or no result, is refused with the reason', async () => 
     [{ source, figureId: analysisId, caption: 'A graph' }, /no such figure/],
   ] as const)
     assert.match((await send(review, 'syntheses', { definition: { name: 'Wrong', outside } })).text, reason);
-});
-
-test('a project holds 200 figures, and 64 MiB of them', async () => {
-  for (const [most, size, reason] of [
-    [200, 100, /200 uploaded figures/],
-    [32, 2 * 1024 * 1024, /bytes of uploaded figures/],
-  ] as const) {
-    const review = await reviewOf(daemon, []);
-    for (let shade = 0; shade < most; shade++) await body(uploadFigure(review, paddedPng(size, shade)));
-    const refused = await uploadFigure(review, png(2, 2));
-    assert.match(refused.text, /SizeLimitExceeded/);
-    assert.match(refused.text, reason);
-    await body(uploadFigure(review, paddedPng(size, 0)));
-    await verified(review);
-  }
 });
 
 test('a result names the retracted studies of its export, and they outdate its rating', async () => {

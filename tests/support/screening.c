@@ -46,6 +46,7 @@ struct run {
     struct evd_ids ids;
     struct reply last;
     unsigned key;
+    const struct evd_argument *arguments; /* of the next steps; may be NULL */
 };
 
 struct quoted {
@@ -65,7 +66,12 @@ static const struct reply *step(struct run *run, const struct evd_command *comma
     bool counts = budget > 0 && run->budgeted != NULL;
     reply_done(&run->last);
     if (counts) calls_watch(run->house);
-    run->last = ask_ok(run->house, command, run->ids, person(who), command_id(run->key++), body);
+    struct asked *asked = asked_new(run->house, command, run->ids, person(who), command_id(run->key++), body);
+    if (run->arguments != NULL) asked_call(asked)->arguments = run->arguments;
+    asked_go(asked);
+    run->last = asked_end(asked);
+    ck_assert_msg(run->last.code == EVD_OK, "%s: %s %s", command->name, evd_outcome_entry_of(run->last.code)->name,
+                  json_dumps(run->last.body, 0));
     free(body);
     if (!counts) return &run->last;
     const char *calls = calls_watched(run->house);
@@ -158,6 +164,26 @@ static void run_syntheses(struct run *run) {
     run->ids.synthesis = evd_uuid_nil();
 }
 
+#define SCRIPT "'name':'S','script':{'inputs':[{'name':'d','export':'results','formId':%s}]"
+#define FILES  "'files':[{'path':'read/d.csv','id':%s}]"
+
+static void run_script(struct run *run) {
+    const struct evd_text path = EVD_TEXT("read/d.csv");
+    const struct evd_argument argument = {.texts = &path, .count = 1};
+    const struct quoted form = quote(run->ids.form);
+    step(run, &evd_command_create_synthesis, 0, 9, json_of("{'definition':{" SCRIPT "}}}", form.text));
+    run->ids.synthesis = imports_id(&run->last, "id");
+    run->arguments = &argument;
+    const struct quoted file =
+        quote(imports_id(step(run, &evd_command_upload_script_file, 0, 7, strdup("study_id,study")), "id"));
+    run->arguments = NULL;
+    step(run, &evd_command_preview_run, 0, 4, json_of("{" FILES "}", file.text));
+    step(run, &evd_command_update_synthesis, 0, 8,
+         json_of("{'baseVersion':1,'definition':{" SCRIPT ",'run':{" FILES "}}}}", form.text, file.text));
+    step(run, &evd_command_delete_synthesis, 0, 7, json_of("{'baseVersion':2}"));
+    run->ids.synthesis = evd_uuid_nil();
+}
+
 static void run_analyses(struct run *run) {
     step(run, &evd_command_sort_arms, 0, 6, json_of("{'sorting':{'version':0,'interventions':[],'arms':[]}}"));
     step(run, &evd_command_sort_outcomes, 0, 13, json_of("{'outcomeSorting':{'version':0,'outcomes':[],'times':[]}}"));
@@ -171,6 +197,7 @@ static void run_analyses(struct run *run) {
     step(run, &evd_command_list_analyses, 0, 9, NULL);
     run_grade(run);
     run_syntheses(run);
+    run_script(run);
     step(run, &evd_command_delete_analysis, 0, 7, json_of("{'baseVersion':2}"));
     run->ids.analysis = evd_uuid_nil();
 }

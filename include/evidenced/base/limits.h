@@ -150,8 +150,20 @@
 #define EVD_LIMIT_FIGURE_BYTES        (7 * EVD_MIB)  /* of one figure */
 #define EVD_LIMIT_FIGURE_SIDE_PIXELS  16000          /* its width or height */
 #define EVD_LIMIT_FIGURE_PIXELS       100000000      /* A3 at 600 dpi has 70 million */
-#define EVD_LIMIT_SHOWN_FIGURES_BYTES (24 * EVD_MIB) /* of the files that one manuscript shows */
+#define EVD_LIMIT_SHOWN_FIGURES_BYTES (24 * EVD_MIB) /* of the figures and tables that one manuscript shows */
 #define EVD_LIMIT_PICTURE_PAGES_BYTES (34 * EVD_MIB) /* of the same as SVG pages */
+
+/* Runs of a team's own scripts. Each file may be as large as a figure. */
+#define EVD_LIMIT_SCRIPT_INPUTS     8               /* of one script */
+#define EVD_LIMIT_RUN_FILES         60              /* of one run */
+#define EVD_LIMIT_RUN_PATH_BYTES    200             /* of one of them */
+#define EVD_LIMIT_RUN_VALUES        500             /* of one run */
+#define EVD_LIMIT_RUN_TERM_BYTES    300             /* the name of a value */
+#define EVD_LIMIT_RUN_TABLE_ROWS    500             /* of one table, below its headings */
+#define EVD_LIMIT_RUN_TABLE_COLUMNS 30              /* of one table */
+#define EVD_LIMIT_INPUT_CELLS       1000000         /* of one input, and of a run's copy of it */
+#define EVD_LIMIT_UPLOADS           2000            /* figures and files of runs, in a project's whole life */
+#define EVD_LIMIT_UPLOADS_BYTES     (256 * EVD_MIB) /* of all those */
 
 /* Instances that write to one store. */
 #define EVD_LIMIT_INSTANCES 256 /* those that died and are still waited for included */

@@ -272,10 +272,11 @@ types:
   result_value:
     description: An estimate, as people read it. Decimals are strings with up to 10 significant digits, and may have an exponent.
     members:
-      id: Identifies it at every time. That of a total is the analysis's id.
+      id: Identifies it at every time. That of a total is the analysis's id, and that of a script's value is `SYNTHESIS/TERM`.
       name: The analysis or outcome, and which part of it this is.
       kind: "`total`, `subgroup`, `study`, `prediction`, `model` (a total under another assumption), `coefficient`, `test`, `outside`, `absolute` or `numberNeeded`."
-      main: It is the total of a main analysis, a subtotal of one without a total, or an outside result.
+      main: It is the total of a main analysis, a subtotal of one without a total, or a value of a script that is in the paper.
+      outdated: It is of a script whose data have changed since its run.
       measure: An abbreviation such as `RR`, or else a name such as `proportion`. An absolute effect has `comparator`, `level` or `difference`. A test has its name, such as `subgroups` or `peters`.
       per: An absolute effect is per this many people or person-years.
       estimate: The effect, or a test's statistic. A number needed to treat is below 0 for one more harm.

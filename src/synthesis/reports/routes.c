@@ -1,5 +1,6 @@
 /* The routes of the reports. */
 #include "evidenced/runtime/result_cache.h"
+#include "evidenced/synthesis/reports/scripts/run.h"
 #include "export/stream/route.h"
 #include "synthesis/reports/analyses/analyses.h"
 #include "synthesis/reports/analyses/grade.h"
@@ -9,6 +10,7 @@
 #include "synthesis/reports/manuscript/reader_page.h"
 #include "synthesis/reports/manuscript/values.h"
 #include "synthesis/reports/results/results.h"
+#include "synthesis/reports/scripts/files.h"
 #include "synthesis/reports/versions/retractions.h"
 #include "synthesis/reports/versions/versions.h"
 
@@ -97,6 +99,11 @@ EXPORT(synthesis_table, "ExportSynthesisTable", SYNTHESIS("exports/table.csv"), 
        CSV(&evd_parameter_as_of));
 EXPORT(synthesis_figure, "ExportSynthesisFigure", SYNTHESIS("exports/figure.svg"), synthesis_figure,
        .content_type = "image/svg+xml; charset=utf-8", .query = EVD_QUERY(&evd_parameter_as_of));
+
+EXPORT(script_folder, "ExportScriptFolder", SYNTHESIS("folder.zip"), script_folder, .content_type = "application/zip",
+       .query = EVD_QUERY(&evd_parameter_as_of));
+EXPORT(run_file, "ExportRunFile", SYNTHESIS("file"), run_file, .content_type = "application/octet-stream",
+       .query = EVD_QUERY(&evd_parameter_as_of, &evd_parameter_run_path));
 
 EXPORT(retractions, "GetRetractions", "retractions", retractions, .answer = &evd_type_project_retractions);
 

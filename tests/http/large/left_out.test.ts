@@ -10,10 +10,11 @@ import { approve } from '../support/gold.js';
 import { everywhere, findingsOfKind, leftOutOf } from '../support/left_out.js';
 import { manuscriptOf, textOf } from '../support/manuscript.js';
 import { reviewOf } from '../support/outcome-form.js';
-import { NETWORK, outsideResult, paddedPng, png, withFigure } from '../support/outside.js';
+import { NETWORK, outsideResult, paddedPng, png, uploadFigure, withFigure } from '../support/outside.js';
 import { complete } from '../support/results.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
+import { uploadRunFile } from '../support/scripts.js';
 import { verified } from '../support/upgrade.js';
 
 let daemon: Daemon;
@@ -30,7 +31,7 @@ test('24 MiB of figures are shown, and one more is named everywhere until it fit
   assert.deepEqual(await findingsOfKind(review, 'figureLeftOut'), []);
 
   const last = await withFigure(review, 'Last', png(2, 2));
-  const reason = 'A manuscript shows at most 24 MiB of uploaded figures.';
+  const reason = 'A manuscript shows at most 24 MiB of uploaded figures and tables.';
   assert.deepEqual(await leftOutOf(review), everywhere(`the figure of “Last”. ${reason}`));
   const findings = await findingsOfKind(review, 'figureLeftOut');
   assert.deepEqual(
@@ -110,4 +111,19 @@ test('plots past the limit are left out, while their results stay and the checks
   assert.match(text, /# References/);
   const { findings }: Schemas['ReviewChecks'] = await body(ada.get(`${path}/checks`));
   assert.match(findings.find(({ kind }) => kind === 'reviewTooLarge')!.detail!, /too large for a manuscript/);
+});
+
+test('a project holds 2,000 uploads, and 256 MiB of them', async () => {
+  for (const [most, size, reason] of [
+    [2000, 100, /2000 uploaded figures/],
+    [64, 4 * MIB, /bytes of uploaded figures/],
+  ] as const) {
+    const review = await reviewOf(daemon, []);
+    for (let at = 0; at < most; at++) await body(uploadRunFile(review, 'scripts/a.R', `${at}`.padEnd(size)));
+    const refused = await uploadFigure(review, png(2, 2));
+    assert.match(refused.text, /SizeLimitExceeded/);
+    assert.match(refused.text, reason);
+    await body(uploadRunFile(review, 'scripts/a.R', '0'.padEnd(size)));
+    await verified(review);
+  }
 });

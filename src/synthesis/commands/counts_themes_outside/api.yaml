@@ -1,12 +1,18 @@
 tags:
-  Syntheses: Counts of studies, themes and outside results, which pool nothing. See docs/guide/without-pooling.md.
+  Syntheses: Counts of studies, themes, and the results of your own scripts. See docs/guide/without-pooling.md.
 
 parameters:
   synthesis: The id of a synthesis.
 
+queries:
+  path: Required. The path of a file in a run, such as `values.csv` or `figures/network.png`.
+
 enums:
   count_display: A table shows one or two questions, bars show one, and a map of bubbles shows two.
-  outside_export: The export that an outside result was computed from.
+  outside_export: An analysis's network, an analysis's rows, or a form's results.
+  script_starter: A script to begin from. `network` reads a network, `diagnostic` a form's results, `blank` anything, and the others an analysis's rows. Without such an input, the folder has `blank`.
+  script_item_kind: What a run of a script gives.
+  script_place: Where the manuscript shows it.
 
 operations:
   CreateSynthesis:
@@ -21,7 +27,10 @@ operations:
     tag: Syntheses
     summary: Replace a synthesis's definition
     audit: Changed a synthesis
-    description: It keeps its kind. A result as of an earlier time keeps the earlier definition.
+    description: |
+      It keeps its kind. A result as of an earlier time keeps the earlier definition. To add a script's run, upload each of
+      its files and list them in `script.run`. If one is wrong, the whole run is refused, with the file and the line.
+      A run of data that have since changed is accepted, and marked as outdated.
     request: {baseVersion: 1, definition: *definition}
     response: *stored
   DeleteSynthesis:
@@ -56,10 +65,46 @@ operations:
     description: |
       The body is a PNG or JPEG file of at most 16,000 pixels a side and 100 million in all, whose content shows its
       format. It is decoded, and anything else is `ValidationFailed`. The receipt's id is the `figureId`, and is the same
-      for the same bytes. A project holds at most 200 figures, and 64 MiB of them. A manuscript shows 24 MiB of them.
+      for the same bytes. A project holds at most 2,000 figures and files of runs, and 256 MiB of them. A manuscript shows 24 MiB of them.
       The bytes are kept as they are, with any metadata, until the project is deleted.
     request: "PNG …"
     response: *stored
+  ExportScriptFolder:
+    tag: Syntheses
+    summary: Download the folder in which a script runs
+    description: |
+      It has `data/NAME.csv` for each input, an RStudio project, `evidenced.R`, `evidenced.py`, and the scripts of the stored
+      run or else a starter. NotFound if an input has no data, as when its analysis was deleted.
+    response: "PK …"
+  UploadScriptFile:
+    tag: Syntheses
+    summary: Upload a file of a script's run
+    audit: Uploaded a file of a script's run
+    description: |
+      The body is the file, which must suit its `path`. The same bytes get the same id, and count once toward the
+      limits of UploadOutsideFigure. Text is UTF-8. A run has these paths:
+
+      - `read/NAME.csv`: the cells that the script read of an input, unchanged, with `study_id` and `study`. At least one.
+      - `values.csv`: up to 500 rows with a unique `term` and an `estimate`. Optional columns are `conf.low`, `conf.high`, `p.value`,
+        `measure`, `studies`, `participants`, `digits` (2) and `interval` ("95% CI"). Others are ignored. `NA` is an empty cell.
+      - `tables/NAME.csv`: headings, and up to 500 rows of 30 cells.
+      - `figures/NAME.png`, `.jpg` or `.jpeg`.
+      - `scripts/NAME`: any text.
+    request: "term,estimate\r\nDrug v placebo,0.8\r\n"
+    response: *stored
+  PreviewRun:
+    tag: Syntheses
+    summary: Compare a run with the stored one
+    description: Stores nothing, and refuses what UpdateSynthesis would refuse of this run.
+    request: {files: [{path: read/network.csv, id: *id}, {path: values.csv, id: 8d3f4a5b-6c7d-8e8f-80a1-2b3c4d5e6f70}]}
+    response:
+      values: [{term: Drug v placebo, status: changed, before: OR 0.80 (95% CI 0.65 to 0.98), after: OR 0.83 (95% CI 0.68 to 1.01)}]
+      files: [{path: read/network.csv, status: changed}, {path: values.csv, status: changed}]
+  ExportRunFile:
+    tag: Syntheses
+    summary: Download a file of a script's run
+    description: It has the bytes that were uploaded.
+    response: "term,estimate\r\n"
   ExportSynthesisTable:
     tag: Syntheses
     summary: Download a synthesis's table
@@ -79,7 +124,10 @@ types:
     members: {definition: What it shows.}
   update_synthesis_request:
     description: The next version of a synthesis.
-    members: {baseVersion: The version that you saw., definition: What it shows.}
+    members: {baseVersion: The version that you saw., definition: What it shows., textReread: You have reread a script's text beside its new values.}
+  preview_run_request:
+    description: A run that is not added yet.
+    members: {files: Its uploaded files.}
   delete_synthesis_request:
     description: The synthesis to delete.
     members: {baseVersion: The version that you saw.}
@@ -89,7 +137,8 @@ types:
       name: Its name, which is also the caption of its table or figure. A count with an empty name is named after its questions as they are now, in its result's `summary`.
       counts: Studies counted by their answers.
       themes: Extracted statements grouped into themes.
-      outside: A result that another program computed.
+      outside: A typed result with only a digest of its data. Use `script` for a new one, or to replace it.
+      script: An analysis in R or Python.
   synthesis:
     description: A stored synthesis.
     members:
@@ -119,6 +168,7 @@ types:
       name: Its name.
       text: What it says as a whole.
       groups: Its groups of studies.
+      run: The run of a script.
       leftOut: The limit that it exceeds. It then has no text and no groups.
   synthesis_change:
     description: How a synthesis differs between two times.
@@ -136,7 +186,8 @@ types:
       figurePages: Its figure, as one SVG for each page. In a count, the `data-row` of a bar or bubble is an index into `cells`.
       counts: The result of a count.
       themes: The statements of a synthesis of themes. Each theme is one of the summary's groups.
-      outside: The state of an outside result.
+      outside: The digests of a definition's `outside`.
+      script: The run of a script, and whether it is outdated. A definition's `outside` is also presented so, with one input and a value without a term.
       retractions: Absent if none of its studies has a retracted report, or if it is an outdated outside result.
   synthesis_retractions:
     description: The studies of a synthesis that have a retracted report. They still count in it.
@@ -268,3 +319,126 @@ types:
       outdated: The result has a `dataId`, and the export no longer has those data.
       estimateText: The estimate and its interval, as the manuscript prints them.
       figureLeftOut: Why its figure cannot be shown, such as a damaged file that an earlier release accepted.
+
+  script_definition:
+    description: An analysis that you run in R or Python. The daemon runs nothing. See docs/guide/own-script.md.
+    members:
+      inputs: The data that it reads.
+      starter: What the folder has until a run has scripts. By default, one that suits the first input.
+      method: How it computes its results.
+      text: What they show.
+      items: Where its values, tables and figures are shown. They may name what only a later run has.
+      run: Its output.
+      needsRereading: Set by the daemon when a run changes the values under an unchanged text. Editing the text or `textReread` clears it.
+  script_input:
+    description: |
+      A table for a script, with `study_id`, `study`, `year`, the numbers, and each description under its label. Empty columns are left out.
+      A network has the columns of `network.csv`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm` and `scale`.
+      A form's results have a line for each arm's result or estimate, with names such as `outcome`, `events`, `n`, `mean`, `tp` and `yi`.
+    members:
+      name: The name of its file. Letters from A to Z, digits and `_`.
+      export: Which data.
+      analysisId: The analysis, for its rows or its network.
+      formId: The form, for its results.
+      outcome: Only the form's results of the outcome with this name.
+  script_item:
+    description: The choices for one value, table or figure. They carry over to the next run.
+    members:
+      kind: What it is.
+      name: A value's term, or a file's name without its folder and extension.
+      place: By default, the supplement.
+      caption: Of a table or figure.
+  script_run:
+    description: The output of a script.
+    members: {files: "Its files, as UploadScriptFile describes them.", addedBy: Set by the daemon., addedAt: Set by the daemon.}
+  run_file:
+    description: A file of a run.
+    members: {path: Its path in the output folder., id: From the receipt of UploadScriptFile.}
+  script_result:
+    description: A script's run beside the review's data.
+    members:
+      asOf: The cut. With it, ExportScriptFolder gives these data.
+      hasRun: A run was added.
+      outdated: An input differs from the run's copy of it, or can no longer be made.
+      typed: The run has no scripts.
+      studyCount: The studies that the run read.
+      inputs: Those of the definition, and then any that only the run has.
+      values: In the order of `values.csv`.
+      tables: In the order of the run's files.
+      figures: Likewise.
+  input_state:
+    description: An input, compared with the run's copy. Cells compare as text, in the copy's columns. Order does not count.
+    members:
+      name: Its name.
+      problem: Why it has no data.
+      studyCount: Its studies at the cut.
+      columns: Its columns at the cut.
+      readColumns: Those that the run read.
+      outdated: It outdates the run.
+      changeCount: The studies that differ.
+      changes: The first 200 of them.
+  input_change:
+    description: A study that differs from a run's copy.
+    members:
+      studyId: The study.
+      label: Its label.
+      status: How it differs.
+      cells: Up to 30 cells of a changed study.
+      rowsAdded: How many more rows a changed study has.
+      rowsRemoved: How many fewer.
+  cell_change:
+    description: A cell that differs from a run's copy.
+    members: {column: Its column., before: What the run read., after: What it holds at the cut.}
+  run_value:
+    description: A line of `values.csv`. Its decimals have up to 10 significant digits.
+    members:
+      term: Its name.
+      measure: Such as `OR`.
+      estimate: The estimate.
+      lower: The lower limit.
+      upper: The upper limit.
+      p: The p value.
+      studies: Its studies.
+      participants: Its participants.
+      interval: What the limits are, such as "95% CI".
+      estimateText: The estimate as it is printed.
+      limitsText: The limits likewise.
+      text: The whole value likewise.
+      place: Where the manuscript shows it.
+  run_table:
+    description: A table of a run. Its cells are text, and never markup.
+    members:
+      name: Its name.
+      place: Where the manuscript shows it.
+      caption: Its caption.
+      fileId: Its file.
+      headings: Its first row.
+      rows: The others.
+      leftOut: Why it has no cells here.
+  run_table_row:
+    description: A row of such a table.
+    members: {cells: One for each heading.}
+  run_figure:
+    description: A figure of a run.
+    members:
+      name: Its name.
+      place: Where the manuscript shows it.
+      caption: Its caption.
+      fileId: Its file.
+      svg: A page that holds the image.
+      leftOut: Why it has none.
+  run_summary:
+    description: What a version keeps of a run, besides its manuscript.
+    members: {outdated: It was outdated., values: Its values., files: Its files., studies: Those that it read.}
+  run_study:
+    description: A study that a run read.
+    members: {id: Its id., label: Its label in the copy., dataId: A digest of its rows there.}
+  run_comparison:
+    description: How a run differs from the stored one.
+    members: {values: "Those of the new run, and then the deleted ones.", files: Likewise.}
+  value_change:
+    description: A value in two runs.
+    members: {term: Its name., status: It has changed if it is printed differently., before: As it was printed., after: As it will be.}
+  run_file_change:
+    description: A file in two runs.
+    members: {path: Its path., status: Whether it changed.}

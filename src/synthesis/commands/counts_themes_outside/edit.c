@@ -3,10 +3,13 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
-#include "evidenced/synthesis/domain/counts_themes_outside/outside.h"
+#include "evidenced/synthesis/domain/scripts/definition.h"
+#include "evidenced/synthesis/migrations/readers/outside_results.h"
 #include "evidenced/synthesis/reports/analyses/grade_result.h"
 #include "evidenced/synthesis/reports/counts_themes_outside/check.h"
+#include "evidenced/synthesis/reports/scripts/run.h"
 #include "evidenced/synthesis/reports/stored/synthesis_set.h"
 #include "evidenced/workflow/definition.h"
 
@@ -15,12 +18,43 @@
 struct edit {
     int64_t base_version;                        /* 0: a new synthesis */
     struct evd_synthesis_definition *definition; /* NULL: delete */
+    bool is_text_reread;
     const struct evd_synthesis_head *head;
     const struct evd_synthesis_set *set; /* NULL: it is damaged */
     const struct evd_synthesis *stored;
     struct evd_errors errors;
     bool counts_studies; /* a long read, which cannot replace the head: the next part stores the edit */
 };
+
+/* A text needs rereading from a run that changes its values, until somebody edits it or says that it was reread. */
+static bool needs_rereading(struct evd_call *call, const struct edit *edit) {
+    if (edit->stored == NULL || edit->is_text_reread) return false;
+    const struct evd_synthesis_definition *stored = edit->stored->definition;
+    const struct evd_script_definition *script = edit->definition->script, *before = stored->script;
+    const struct evd_text text = before != NULL ? before->text : stored->outside->text;
+    if (evd_text_is_blank(text) || !evd_text_equal(text, script->text)) return false;
+    if (before == NULL) return stored->outside->estimate != NULL;
+    if (before->needs_rereading || evd_runs_equal(before->run, script->run)) return before->needs_rereading;
+    const struct evd_run_comparison comparison = evd_stored_runs_compare(call, before->run, script->run);
+    return evd_run_comparison_changes_values(&comparison);
+}
+
+/* Replaces the members of a valid script that only the daemon sets. */
+static void complete_script(struct evd_call *call, struct edit *edit) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_script_definition *before = edit->stored == NULL ? NULL : edit->stored->definition->script;
+    struct evd_script_definition script = *edit->definition->script;
+    script.needs_rereading = needs_rereading(call, edit);
+    if (before != NULL && evd_runs_equal(before->run, script.run)) {
+        script.run = before->run;
+    } else if (script.run != NULL) {
+        script.run = evd_arena_copy(arena, script.run, sizeof *script.run);
+        script.run->actor = call->caller;
+        script.run->at = call->now_ms;
+    }
+    edit->definition = evd_arena_copy(arena, edit->definition, sizeof *edit->definition);
+    edit->definition->script = evd_arena_copy(arena, &script, sizeof script);
+}
 
 static void edit_read(struct evd_call *call, struct edit request) {
     struct edit *edit = EVD_CALL_STATE(call, edit);
@@ -34,6 +68,7 @@ static void edit_read(struct evd_call *call, struct edit request) {
     if (edit->definition == NULL || !evd_authority_has(call->membership, call->command->needs)) return;
     evd_synthesis_check_edit(call, edit->definition, edit->stored == NULL ? NULL : edit->stored->definition,
                              &edit->errors);
+    if (edit->errors.total == 0 && edit->definition->script != NULL) complete_script(call, edit);
     edit->counts_studies = call->parts.committed == 0 && edit->errors.total == 0 &&
                            evd_outside_claims_more(edit->definition, edit->stored);
     const int64_t *included = edit->counts_studies ? evd_grade_included_read(call) : NULL;
@@ -65,6 +100,8 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     if (edit->base_version > 0 && edit->stored == NULL) return evd_not_found("This project has no such synthesis.");
     if (edit->stored != NULL && edit->stored->version != edit->base_version)
         return evd_stale_number(call, "synthesis", edit->base_version, edit->stored->version);
+    if (edit->definition != NULL && edit->definition->script != NULL && evd_call_level(call) < EVD_LEVEL_SAFE_DEFAULTS)
+        return evd_call_require_level(call, EVD_LEVEL_SAFE_DEFAULTS);
     if (edit->errors.total > 0) return evd_errors_outcome(&edit->errors);
     const struct evd_synthesis_set next = next_set(call, edit);
     if (next.syntheses.count > EVD_LIMIT_SYNTHESES)
@@ -96,7 +133,9 @@ static void create_synthesis_read(struct evd_call *call) {
 
 static void update_synthesis_read(struct evd_call *call) {
     const struct evd_update_synthesis_request *request = call->request;
-    edit_read(call, (struct edit){.base_version = request->base_version, .definition = request->definition});
+    edit_read(call, (struct edit){.base_version = request->base_version,
+                                  .definition = request->definition,
+                                  .is_text_reread = request->is_text_reread});
 }
 
 static void delete_synthesis_read(struct evd_call *call) {
@@ -109,9 +148,9 @@ static void delete_synthesis_read(struct evd_call *call) {
                                                  .outcomes = EVD_OUTCOMES(__VA_ARGS__), .refuse = edit_refuse,         \
                                                  .derive = edit_derive}
 
-EDIT(create_synthesis, "CreateSynthesis", "", EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED);
+EDIT(create_synthesis, "CreateSynthesis", "", EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED, EVD_REFUSED);
 EDIT(update_synthesis, "UpdateSynthesis", "/{synthesis}", EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED,
-     EVD_VALIDATION_FAILED);
+     EVD_VALIDATION_FAILED, EVD_REFUSED);
 EDIT(delete_synthesis, "DeleteSynthesis", "/{synthesis}/delete", EVD_STALE_BASE);
 
 static void list_read(struct evd_call *call) {

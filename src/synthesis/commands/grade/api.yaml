@@ -137,7 +137,8 @@ types:
       scale: Converts an SMD or a ratio of means.
       importantPer1000: The smallest important difference in a risk or a rate.
       importantDifference: The smallest important difference in means, in the unit of the analysis or of `scale`. For an SMD without a scale, in standard deviations.
-      outsideResultId: The synthesis of an outside result, which gives a narrative its estimate, studies and participants.
+      outsideResultId: A script or an outside result, which gives a narrative its estimate, studies and participants.
+      term: Which value of that script's run the row shows. It cannot be rated while the run is outdated.
       narrative: The result in words, where nothing was pooled.
       studyCount: The studies of a narrative. Without any, there is no evidence to rate. It cannot exceed the included studies.
       participants: The participants of a narrative.

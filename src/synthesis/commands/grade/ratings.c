@@ -83,6 +83,14 @@ static struct evd_grade_table next_table(struct evd_call *call, const struct rat
     return next;
 }
 
+static struct evd_outcome refuse_outdated_run(struct evd_call *call) {
+    struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
+    evd_errors_init(errors, evd_call_arena(call));
+    evd_errors_add(errors, EVD_TEXT("/resultId"), evd_error_code_name(EVD_ERROR_INVALID_RATING),
+                   EVD_TEXT("This value is outdated. Add a run on today’s data, and then rate it."));
+    return evd_errors_outcome(errors);
+}
+
 static struct evd_outcome rating_refuse(struct evd_call *call) {
     const struct rating *state = call->state;
     const struct evd_outcome outcome = refuse_request(call);
@@ -91,6 +99,7 @@ static struct evd_outcome rating_refuse(struct evd_call *call) {
     if (state->result == NULL || !evd_uuid_equal(state->result->id, state->result_id))
         return evd_stale_id(call, "result", state->result_id,
                             state->result == NULL ? evd_uuid_nil() : state->result->id);
+    if (state->result->is_of_outdated_run) return refuse_outdated_run(call);
     if (is_second_opinion(state) && !evd_uuid_is_nil(state->before->confirmer))
         return (struct evd_outcome){.code = EVD_ALREADY_DECIDED,
                                     .detail = EVD_TEXT("A second member has confirmed this rating.")};
@@ -137,7 +146,7 @@ const struct evd_command evd_command_rate_certainty = {
 
 const struct evd_command evd_command_confirm_rating = {
     EVD_GRADE_COMMAND(confirm_rating, "ConfirmRating", "/{table}/confirm"),
-    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED, EVD_ALREADY_DECIDED),
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED, EVD_ALREADY_DECIDED, EVD_VALIDATION_FAILED),
     .refuse = rating_refuse,
     .derive = rating_derive,
 };

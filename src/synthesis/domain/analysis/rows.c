@@ -93,20 +93,31 @@ static struct evd_meta_value shared_value(const struct source *source, size_t at
     return found;
 }
 
+static struct evd_meta_value answer_of(const struct evd_analysis_rules *rules, const struct source *source, size_t at) {
+    const struct evd_moderator_question *question = &rules->moderators.items[at];
+    if (!question->is_of_study) return shared_value(source, at, question, rules->arena);
+    return value_of(evd_study_trait(&rules->moderators, source->study, at).name, question->is_numeric, rules->arena);
+}
+
 static const struct evd_meta_value *moderators_of(const struct evd_analysis_rows *rows, const struct source *source) {
-    struct evd_arena *arena = rows->rules->arena;
     if (rows->question_count == 0) return NULL;
-    struct evd_meta_value *values = EVD_NEW_ARRAY(arena, struct evd_meta_value, rows->question_count);
+    struct evd_meta_value *values = EVD_NEW_ARRAY(rows->rules->arena, struct evd_meta_value, rows->question_count);
     for (size_t i = 0; i < rows->question_count; i++) {
-        size_t at = rows->questions[i];
-        const struct evd_moderator_question *question = &rows->rules->moderators.items[at];
-        values[i] = question->is_of_study ? value_of(evd_study_trait(&rows->rules->moderators, source->study, at).name,
-                                                     question->is_numeric, arena)
-                                          : shared_value(source, at, question, arena);
-        if (!evd_moderator_takes_logarithm(rows->rules->definition, question)) continue;
+        const size_t at = rows->questions[i];
+        values[i] = answer_of(rows->rules, source, at);
+        if (!evd_moderator_takes_logarithm(rows->rules->definition, &rows->rules->moderators.items[at])) continue;
         values[i].is_present &= values[i].number > 0;
         values[i].number = values[i].is_present ? log(values[i].number) : 0;
     }
+    return values;
+}
+
+static const struct evd_meta_value *descriptions_of(const struct evd_analysis_rules *rules,
+                                                    const struct source *source) {
+    if (!rules->describes_rows) return NULL;
+    struct evd_meta_value *values = EVD_NEW_ARRAY(rules->arena, struct evd_meta_value, rules->moderators.asked_count);
+    for (size_t i = 0; i < rules->moderators.asked_count; i++)
+        values[i] = answer_of(rules, source, i);
     return values;
 }
 
@@ -200,7 +211,8 @@ static struct evd_meta_row row_of(const struct evd_analysis_rows *rows, const st
                                .label_has_time = source->label_has_time,
                                .study_id = source->study->id,
                                .judgements = source->risk.judgements,
-                               .moderators = moderators_of(rows, source)};
+                               .moderators = moderators_of(rows, source),
+                               .descriptions = descriptions_of(rows->rules, source)};
     struct evd_meta_row *experiments = EVD_NEW_ARRAY(arena, struct evd_meta_row, source->count);
     for (size_t i = 0; i < source->count; i++) {
         row.conversions |= source->items[i]->conversions;

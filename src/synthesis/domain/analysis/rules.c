@@ -441,6 +441,7 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
                                        .all_forms = data->forms,
                                        .glossary = data->glossary,
                                        .scope = data->scope,
+                                       .describes_rows = data->describes_rows,
                                        .names = evd_sorted_names_of(plan, definition->form, arena),
                                        .arms = evd_sorted_arms_of(plan, plan->sorting, arena),
                                        .unit = evd_term_of(definition->unit, arena),

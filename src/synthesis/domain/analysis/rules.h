@@ -45,6 +45,7 @@ struct evd_analysis_rules {
     size_t question;          /* the one of them that forms the subgroups */
     struct evd_texts options; /* of that question, in the order that the form gives them */
     bool is_question_numeric;
+    bool describes_rows;     /* as in the data */
     bool has_row_per_result; /* an experiment gives a row for each outcome, time, scale and dose */
     bool is_correlated;      /* and the model allows for the participants that these share */
     enum evd_split split;

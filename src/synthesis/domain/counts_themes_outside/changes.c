@@ -2,6 +2,7 @@
 
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/count_values.h"
+#include "evidenced/synthesis/domain/scripts/values.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
 
@@ -105,6 +106,7 @@ static bool is_comparable(const struct evd_synthesis_summary *before, const stru
 
 static struct evd_texts details_of(const struct evd_synthesis_summary *before,
                                    const struct evd_synthesis_summary *after, struct evd_arena *arena) {
+    static const struct evd_run_summary no_run;
     struct evd_texts details = {
         .items = EVD_NEW_ARRAY(arena, struct evd_text, 2 + before->groups.count + after->groups.count)};
     struct evd_uuid_map unmatched;
@@ -131,6 +133,9 @@ static struct evd_texts details_of(const struct evd_synthesis_summary *before,
     for (size_t i = 0; i < before->groups.count; i++)
         if (evd_uuid_map_get(&unmatched, group_id(&before->groups.items[i])) != NULL)
             compare_group(&before->groups.items[i], NULL, &details, arena);
+    if (before->run != NULL || after->run != NULL)
+        evd_runs_describe_changes(before->run == NULL ? &no_run : before->run,
+                                  after->run == NULL ? &no_run : after->run, &details, arena);
     return details;
 }
 

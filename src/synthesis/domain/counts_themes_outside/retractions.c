@@ -10,6 +10,7 @@ enum { EXPECTED_STUDIES = 64 };
 
 static bool rests_on(const struct evd_synthesis_result *result, evd_uuid study) {
     if (result->outside != NULL) return !result->outside->is_outdated;
+    if (result->summary->run != NULL) return EVD_LIST_FIND(result->summary->run->studies, id, study) != NULL;
     for (size_t i = 0; i < result->summary->groups.count; i++)
         if (EVD_LIST_FIND(result->summary->groups.items[i].studies, id, study) != NULL) return true;
     return false;

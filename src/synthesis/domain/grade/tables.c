@@ -135,6 +135,7 @@ void evd_grade_definition_check(const struct evd_grade_definition *definition, s
             {!evd_uuid_is_nil(row->outside) && (is_pooled || row->study_count > 0 || row->participants > 0),
              "outsideResultId",
              "A row with an outside result has no analysis, and takes its studies and participants from it."},
+            {row->term.size_bytes > 0 && evd_uuid_is_nil(row->outside), "term", "A term names a value of a script."},
             {!is_pooled && has_settings, "analysisId", "Subgroups and absolute effects need an analysis."},
             {!is_pooled && row->participants > 0 && row->study_count == 0, "studyCount",
              "Say how many studies these participants are in."},
@@ -188,11 +189,6 @@ void evd_grade_references_check(const struct evd_grade_definition *definition,
     }
 }
 
-static bool is_outside_result(const struct evd_synthesis_set *set, evd_uuid id) {
-    const struct evd_synthesis *found = EVD_LIST_FIND(set->syntheses, id, id);
-    return found != NULL && found->definition->outside != NULL;
-}
-
 void evd_grade_outside_results_check(const struct evd_grade_definition *definition,
                                      const struct evd_grade_definition *stored, const struct evd_synthesis_set *set,
                                      struct evd_errors *errors) {
@@ -201,9 +197,15 @@ void evd_grade_outside_results_check(const struct evd_grade_definition *definiti
                                    *before = stored == NULL ? NULL : evd_grade_row_find(stored, row->id);
         const bool is_new =
             !evd_uuid_is_nil(row->outside) && (before == NULL || !evd_uuid_equal(before->outside, row->outside));
-        const struct evd_input_rule rule = {is_new && !is_outside_result(set, row->outside), "outsideResultId",
-                                            "The review has no such outside result."};
-        check_rules(&rule, 1, row_pointer(i, errors->arena), errors);
+        const bool has_new_term =
+            row->term.size_bytes > 0 && (is_new || (before != NULL && !evd_text_equal(before->term, row->term)));
+        const struct evd_synthesis *found = EVD_LIST_FIND(set->syntheses, id, row->outside);
+        const bool is_script = found != NULL && found->definition->script != NULL,
+                   is_typed = found != NULL && found->definition->outside != NULL;
+        const struct evd_input_rule rules[] = {
+            {is_new && !is_script && !is_typed, "outsideResultId", "The review has no such outside result."},
+            {has_new_term && is_typed, "term", "This outside result has only one estimate, which needs no term."}};
+        check_rules(rules, EVD_COUNT_OF(rules), row_pointer(i, errors->arena), errors);
     }
 }
 

@@ -304,22 +304,22 @@ void evd_value_lists_add_findings(struct evd_value_lists *lists, const struct ev
 
 /* Outside results and the flow. */
 
-void evd_value_lists_add_outside(struct evd_value_lists *lists, const struct evd_synthesis_set *set) {
-    for (size_t i = 0; i < set->syntheses.count; i++) {
-        const struct evd_synthesis *synthesis = &set->syntheses.items[i];
-        const struct evd_outside_definition *outside = synthesis->definition->outside;
-        if (outside == NULL || outside->estimate == NULL) continue;
-        const double participants = outside->participants > 0 ? (double)outside->participants : NAN;
-        add(lists, (struct evd_result_value){.id = evd_uuid_text(synthesis->id, lists->arena),
-                                             .name = synthesis->definition->name,
-                                             .kind = EVD_TEXT("outside"),
-                                             .is_main = true,
-                                             .measure = outside->estimate->measure,
-                                             .estimate = outside->estimate->value,
-                                             .lower = outside->estimate->lower,
-                                             .upper = outside->estimate->upper,
-                                             .studies = outside->study_count,
-                                             .participants = whole_number(participants, lists->arena)});
+void evd_value_lists_add_run(struct evd_value_lists *lists, evd_uuid synthesis, struct evd_text name,
+                             const struct evd_run_value *values, size_t count, bool is_outdated) {
+    const struct evd_result_value whole = {
+        .id = evd_uuid_text(synthesis, lists->arena), .name = name, .kind = EVD_TEXT("outside")};
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_run_value *from = &values[i];
+        struct evd_result_value value =
+            from->term.size_bytes == 0 ? whole : part_of(&whole, "outside", from->term, from->term, lists->arena);
+        value.is_main = from->place.value == EVD_SHOWN_IN_PAPER;
+        value.is_outdated = is_outdated;
+        value.measure = from->measure.size_bytes > 0 ? from->measure : EVD_TEXT("");
+        value.p = from->p;
+        value.studies = from->studies;
+        value.participants = whole_number(from->participants > 0 ? (double)from->participants : NAN, lists->arena);
+        add_estimate(lists, value, from->estimate,
+                     &(struct evd_analysis_interval){.lower = from->lower, .upper = from->upper});
     }
 }
 

@@ -1,5 +1,7 @@
 /* A synthesis's result and files, alone and in paper.zip. */
+#include "synthesis/reports/scripts/files.h"
 #include "evidenced/records/json.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/formats/figures/figure_pages.h"
 #include "evidenced/synthesis/reports/stored/synthesis_set.h"
 #include "synthesis/reports/analyses/analyses.h"
@@ -36,8 +38,7 @@ static unsigned parts_of_kind(struct evd_call *call) {
     return kind == NULL || kind->parts == 0 ? EVD_REPORT_NO_TABLES : kind->parts;
 }
 
-/* NULL after a refusal. */
-static const struct evd_synthesis_result *read_result(struct evd_call *call, struct evd_whole_file *file) {
+const struct evd_synthesis_result *evd_synthesis_result_read(struct evd_call *call, struct evd_whole_file *file) {
     struct evd_synthesis_results results = {0};
     struct evd_report *report = NULL;
     if (evd_uuid_is_nil(call->ids.synthesis)) {
@@ -57,7 +58,7 @@ static const struct evd_synthesis_result *read_result(struct evd_call *call, str
 static void result_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
     struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_synthesis_result *read = read_result(call, file);
+    const struct evd_synthesis_result *read = evd_synthesis_result_read(call, file);
     (void)stream;
     if (read == NULL) return;
     struct evd_synthesis_result result = *read;
@@ -70,7 +71,7 @@ static void result_read(struct evd_call *call, const struct evd_export_stream *s
 
 static void figure_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
-    const struct evd_synthesis_result *result = read_result(call, file);
+    const struct evd_synthesis_result *result = evd_synthesis_result_read(call, file);
     (void)stream;
     if (result == NULL) return;
     const struct evd_figure_pages pages = pages_of(result, evd_call_arena(call));
@@ -82,7 +83,7 @@ static void figure_read(struct evd_call *call, const struct evd_export_stream *s
 
 static void table_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
-    const struct evd_synthesis_result *result = read_result(call, file);
+    const struct evd_synthesis_result *result = evd_synthesis_result_read(call, file);
     if (result == NULL) return;
     struct evd_buffer out = evd_buffer_of(evd_call_arena(call), 8 * EVD_KIB);
     struct evd_sheet_writer writer = evd_sheet_paper_writer(&stream->sheet, &out);
@@ -109,6 +110,11 @@ static void add_files(struct evd_paper *paper, const struct evd_synthesis_result
                          EVD_TEXT_ARG(paper->folder), EVD_TEXT_ARG(left_out));
         return;
     }
+    if (result->script != NULL) evd_paper_add_run(paper, result->script->definition->run);
+    if (result->script != NULL && result->script->is_outdated)
+        evd_buffer_print(&paper->left_out, EVD_TEXT_FMT " is outdated. " EVD_TEXT_FMT "\n\n",
+                         EVD_TEXT_ARG(paper->folder),
+                         EVD_TEXT_ARG(evd_texts_join(result->script->causes, " ", scratch)));
     const struct evd_figure_pages pages = pages_of(result, scratch);
     if (pages.count > 0) evd_paper_add(paper, figure_file, svg_of(pages, scratch));
     if (kind_of(result)->write_csv == NULL) return;

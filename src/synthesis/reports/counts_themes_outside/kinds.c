@@ -27,7 +27,7 @@ void evd_synthesis_check(const struct evd_synthesis_definition *definition, stru
     if (!takes_default && evd_text_trim(definition->name).size_bytes == 0)
         evd_errors_note(errors, EVD_TEXT("/definition/name"), EVD_ERROR_BLANK);
     if (kind == NULL)
-        evd_synthesis_error(errors, "/definition", "Give exactly one of counts, themes and an outside result.");
+        evd_synthesis_error(errors, "/definition", "Give exactly one of counts, themes and a script.");
     else
         kind->check(definition, errors);
 }

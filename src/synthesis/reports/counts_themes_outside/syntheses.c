@@ -91,12 +91,11 @@ static void leave_out(struct evd_report_syntheses *all, size_t at, struct evd_ou
         .synthesis = all->results[at].synthesis, .summary = evd_arena_copy(&entry->arena, &summary, sizeof summary)};
 }
 
-/* An outside result keeps only a digest, and the summary of findings relies on it. */
 static void limit_memory(struct evd_report_syntheses *all) {
     size_t held_bytes = 0, largest = SIZE_MAX;
     for (size_t i = 0; i < all->count; i++) {
         const struct entry *entry = &all->entries[i];
-        if (entry->is_finished || entry->kind == &evd_synthesis_outside) continue;
+        if (entry->is_finished) continue;
         held_bytes += entry->arena.held_bytes;
         if (largest == SIZE_MAX || entry->arena.held_bytes > all->entries[largest].arena.held_bytes) largest = i;
     }

@@ -43,6 +43,9 @@ void evd_syntheses_write_results(struct evd_synthesis_results results, struct ev
 /** After every form was visited: add a folder for each synthesis. */
 void evd_paper_add_syntheses(struct evd_paper *paper);
 
+/** For a route of one synthesis: its result, which lasts for the attempt. NULL after a refusal, which is in `file`. */
+const struct evd_synthesis_result *evd_synthesis_result_read(struct evd_call *call, struct evd_whole_file *file);
+
 extern const struct evd_export_source evd_source_synthesis_result, evd_source_synthesis_table,
     evd_source_synthesis_figure;
 

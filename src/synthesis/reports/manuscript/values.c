@@ -1,19 +1,46 @@
 #include "synthesis/reports/manuscript/values.h"
 
 #include "evidenced/records/json.h"
+#include "evidenced/records/list.h"
+#include "evidenced/synthesis/migrations/readers/outside_results.h"
 #include "evidenced/synthesis/reports/stored/synthesis_set.h"
 #include "synthesis/reports/analyses/grade.h"
+#include "synthesis/reports/counts_themes_outside/syntheses.h"
 #include "synthesis/reports/reader/export_read.h"
 #include "synthesis/reports/versions/analyses.h"
 #include "synthesis/reports/versions/versions.h"
 
 const struct evd_parameter evd_parameter_saved_version = {.name = "version", .kind = EVD_PARAMETER_UUID};
 
-/* A version stores outside results only as text, but their definitions are kept for every time. */
-static struct evd_outcome add_outside(struct evd_call *call, evd_stamp cut, struct evd_value_lists *lists) {
+static struct evd_outcome add_runs(const struct evd_report *report, struct evd_value_lists *lists) {
+    struct evd_synthesis_results results = {0};
+    const struct evd_outcome outcome = evd_report_outside_results(report, &results);
+    for (size_t i = 0; i < results.count; i++) {
+        const struct evd_synthesis *synthesis = results.items[i].synthesis;
+        const struct evd_script_result *script = results.items[i].script;
+        if (script != NULL)
+            evd_value_lists_add_run(lists, synthesis->id, synthesis->definition->name, script->values.items,
+                                    script->values.count, script->is_outdated);
+    }
+    return outcome;
+}
+
+/* A version stores an old outside result only as text, but definitions are kept for every time. */
+static struct evd_outcome add_stored_runs(struct evd_call *call, const struct evd_version_content *content,
+                                          evd_stamp cut, struct evd_value_lists *lists) {
     const struct evd_synthesis_set *set = evd_synthesis_set_read(call, cut);
     if (set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    evd_value_lists_add_outside(lists, set);
+    for (size_t i = 0; i < set->syntheses.count; i++) {
+        const struct evd_synthesis *synthesis = &set->syntheses.items[i];
+        const struct evd_synthesis_summary *summary = EVD_LIST_FIND(content->syntheses, id, synthesis->id);
+        const struct evd_run_summary *run = summary == NULL ? NULL : summary->run;
+        struct evd_run_values values = {0};
+        if (run != NULL) values = (struct evd_run_values){run->values.items, run->values.count};
+        if (synthesis->definition->outside != NULL)
+            values = evd_outside_values(synthesis->definition->outside, lists->arena);
+        evd_value_lists_add_run(lists, synthesis->id, synthesis->definition->name, values.items, values.count,
+                                run != NULL && run->is_outdated);
+    }
     return evd_ok();
 }
 
@@ -38,7 +65,7 @@ static struct evd_outcome read_at_cut(struct evd_call *call, struct evd_value_li
     for (size_t i = 0; i < findings.tables.count; i++)
         evd_value_lists_add_findings(lists, &findings.tables.items[i]);
     evd_value_lists_set_flow(lists, report->counted.flow);
-    return add_outside(call, call->cut.stamp, lists);
+    return add_runs(report, lists);
 }
 
 static struct evd_outcome read_version(struct evd_call *call, evd_uuid id, struct evd_value_lists *lists) {
@@ -60,7 +87,7 @@ static struct evd_outcome read_version(struct evd_call *call, evd_uuid id, struc
     for (size_t i = 0; i < content.findings.count; i++)
         evd_value_lists_add_findings(lists, &content.findings.items[i]);
     evd_value_lists_set_flow(lists, content.flow);
-    return add_outside(call, cut, lists);
+    return add_stored_runs(call, &content, cut, lists);
 }
 
 static struct evd_outcome read_values(struct evd_call *call, struct evd_value_lists *lists) {

@@ -31,7 +31,7 @@ static bool has_extension(struct evd_paper_file file, const char *extension) {
 }
 
 static const char *path_of(const struct evd_paper *paper, struct evd_paper_file file) {
-    bool is_for_r = has_extension(file, ".csv") || has_extension(file, ".R");
+    bool is_for_r = !file.has_own_path && (has_extension(file, ".csv") || has_extension(file, ".R"));
     return evd_text_print(paper->arena, EVD_TEXT_FMT "%s%s", EVD_TEXT_ARG(paper->folder), is_for_r ? "for-R/" : "",
                           file.name)
         .bytes;

@@ -23,7 +23,8 @@ struct evd_paper {
 struct evd_paper_file {
     const char *name; /* CSV files and scripts go to for-R/, because Excel misreads CSV in many locales */
     const char *about;
-    bool has_bom; /* Excel and Word need it to read accents */
+    bool has_own_path; /* its name is a path, which stays as it is */
+    bool has_bom;      /* Excel and Word need it to read accents */
 };
 
 /** Add a file that is in memory. */

@@ -1,20 +1,25 @@
-/* The figure of each outside result is stored, and has the bytes that its id names. */
+/* Each uploaded figure and file of a run is stored, and has the bytes that its id names. */
 #include "synthesis/reports/verify/verify_outside.h"
 
-#include "evidenced/synthesis/domain/counts_themes_outside/outside.h"
+#include "evidenced/synthesis/domain/scripts/definition.h"
+#include "evidenced/synthesis/reports/scripts/run.h"
+
+static bool is_lost(struct evd_call *call, evd_uuid id) {
+    struct evd_reader_scope scope = evd_reader_scope_begin(call);
+    const struct evd_text *bytes = evd_upload_read(call, id);
+    const bool is_whole = bytes != NULL && evd_uuid_equal(evd_upload_id(call->ids.project, *bytes), id);
+    evd_reader_scope_end(call, &scope);
+    return !is_whole;
+}
 
 evd_uuid evd_verify_lost_figure(struct evd_call *call, const struct evd_synthesis_set *set) {
     for (size_t i = 0; i < set->syntheses.count; i++) {
-        const struct evd_outside_definition *outside = set->syntheses.items[i].definition->outside;
-        if (outside == NULL || evd_uuid_is_nil(outside->figure)) continue;
-        const struct evd_outside_figure *figure;
-        struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        EVD_WANT(call, OUTSIDE_FIGURE, outside->figure, &figure);
-        evd_reader_fetch(call);
-        const bool is_whole =
-            figure != NULL && evd_uuid_equal(evd_outside_figure_id(call->ids.project, figure->bytes), outside->figure);
-        evd_reader_scope_end(call, &scope);
-        if (!is_whole) return outside->figure;
+        const struct evd_synthesis_definition *definition = set->syntheses.items[i].definition;
+        const struct evd_script_run *run = definition->script == NULL ? NULL : definition->script->run;
+        const evd_uuid figure = definition->outside == NULL ? evd_uuid_nil() : definition->outside->figure;
+        if (!evd_uuid_is_nil(figure) && is_lost(call, figure)) return figure;
+        for (size_t at = 0; run != NULL && at < run->files.count; at++)
+            if (is_lost(call, run->files.items[at].id)) return run->files.items[at].id;
     }
     return evd_uuid_nil();
 }

@@ -73,7 +73,7 @@ static void syntheses_check(struct evd_call *call, struct evd_verification *veri
         check_set(call, read->newest);
     if (!evd_uuid_is_nil(read->lost_figure))
         evd_verify_note(call, EVD_CHECK_REPORT, EVD_IN_OUTSIDE_FIGURE, read->lost_figure,
-                        EVD_TEXT("the figure of an outside result"), EVD_TEXT("none, or other bytes"));
+                        EVD_TEXT("an uploaded figure, or a file of a run"), EVD_TEXT("none, or other bytes"));
     check_figure_counts(call, read);
     evd_verify_page_done(verification, page);
 }

@@ -201,6 +201,7 @@ struct evd_review_data {
     struct evd_moved_exclusions moved;   /* likewise */
     const struct evd_memo *memo;         /* for slow fits; may be NULL */
     bool keeps_sources;
+    bool describes_rows;   /* an analysis gives each row its `descriptions` */
     bool keeps_appraisals; /* also of the forms that no analysis names */
     size_t item_count;     /* past EVD_MOST_ANALYSED_ITEMS nothing more is added, and the data must not be used */
 };

@@ -89,6 +89,7 @@ struct evd_meta_row {
                                 */
     const struct evd_meta_value
         *moderators; /* one for each moderator of the settings, or NULL if it has none of them */
+    const struct evd_meta_value *descriptions; /* by the form's `moderators`; NULL unless the data ask for them */
     evd_uuid study_id;
     const enum evd_judgement *judgements; /* one for each bias column of the report, or NULL */
     struct evd_meta_data data;

@@ -27,8 +27,9 @@ void evd_value_lists_add_analysis(struct evd_value_lists *lists, const struct ev
 /** The absolute effects, numbers needed to treat and conclusions of a summary of findings. Borrows the table. */
 void evd_value_lists_add_findings(struct evd_value_lists *lists, const struct evd_grade_table_view *table);
 
-/** The outside results that have an estimate. Borrows the set. */
-void evd_value_lists_add_outside(struct evd_value_lists *lists, const struct evd_synthesis_set *set);
+/** Every value of a script's run. Borrows the name and the values. */
+void evd_value_lists_add_run(struct evd_value_lists *lists, evd_uuid synthesis, struct evd_text name,
+                             const struct evd_run_value *values, size_t count, bool is_outdated);
 
 /** The counts that are known. Borrows the flow. */
 void evd_value_lists_set_flow(struct evd_value_lists *lists, const struct evd_flow *flow);

@@ -1,16 +1,18 @@
-/* A result that another program computed from one of the exports. Pure. */
-#ifndef EVIDENCED_SYNTHESIS_DOMAIN_COUNTS_THEMES_OUTSIDE_OUTSIDE_H
-#define EVIDENCED_SYNTHESIS_DOMAIN_COUNTS_THEMES_OUTSIDE_OUTSIDE_H
+/*
+ * Presents an outside result as a script's run. Pure.
+ *
+ * Such a result has one typed estimate and one figure, and only a digest of its data, so it cannot name the studies
+ * that have changed. Its digests are stored, in it and in its ratings. They stay valid until a run replaces it.
+ */
+#ifndef EVIDENCED_SYNTHESIS_MIGRATIONS_READERS_OUTSIDE_RESULTS_H
+#define EVIDENCED_SYNTHESIS_MIGRATIONS_READERS_OUTSIDE_RESULTS_H
 
-#include "evidenced/synthesis/domain/checks/checks.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/network.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/set.h"
+#include "evidenced/synthesis/domain/scripts/values.h"
 
 /** Pointers begin with `/definition/outside`. */
 void evd_outside_check(const struct evd_outside_definition *definition, struct evd_errors *errors);
-
-/** Has anybody entered a text, an estimate or a figure? */
-bool evd_outside_is_entered(const struct evd_outside_definition *definition);
 
 /** Is it an outside result that states more studies than it did in `stored`, which may be NULL? */
 bool evd_outside_claims_more(const struct evd_synthesis_definition *definition, const struct evd_synthesis *stored);
@@ -18,8 +20,6 @@ bool evd_outside_claims_more(const struct evd_synthesis_definition *definition, 
 /** Notes a stated number of studies above `included_count`. */
 void evd_outside_claim_check(const struct evd_outside_definition *definition, int64_t included_count,
                              struct evd_errors *errors);
-
-evd_uuid evd_outside_figure_id(evd_uuid project, struct evd_text bytes);
 
 /* An export's data. Their digest is stored, so what goes into it must not change. Labels and order do not count. */
 
@@ -42,20 +42,23 @@ void evd_outside_data_add_study(struct evd_outside_data *data, const struct evd_
                                 struct evd_arena *scratch);
 
 /**
- * Sets result->outside and the summary, in the arena. Give `data`, or else the problem.
+ * Sets result->outside, result->script without its inputs, and the summary, in the arena. Give `data`, or else the
+ * problem.
  *
  * id_then    that the data have with the labels of the source's time; nil: their own
  */
 void evd_outside_finish(struct evd_synthesis_result *result, const struct evd_outside_data *data, evd_uuid id_then,
                         const char *problem, struct evd_arena *arena);
 
-/** The stated number of studies, or else that of the export. 0 if it is unknown, because the export has changed. */
-int64_t evd_outside_study_count(const struct evd_synthesis_result *result);
+/** With one input, and no run. In the arena; borrows the texts. */
+struct evd_script_definition *evd_outside_as_script(const struct evd_outside_definition *definition,
+                                                    struct evd_arena *arena);
 
-/** A finding if it is outdated. */
-void evd_outside_add_findings(const struct evd_synthesis_result *result, struct evd_checks *checks);
+/** Its estimate, if it has one, as a value without a term. In the arena; borrows the texts. */
+struct evd_run_values evd_outside_values(const struct evd_outside_definition *definition, struct evd_arena *arena);
 
-/* Why a sound figure is left out. */
-#define EVD_FIGURES_ARE_FULL "A manuscript shows at most 24 MiB of uploaded figures."
+/** What a row of the summary of findings shows of a finished result, and what its rating rests on. */
+struct evd_rated_value evd_outside_rated_value(const struct evd_synthesis_result *result,
+                                               const struct evd_grade_row *row, struct evd_arena *arena);
 
 #endif

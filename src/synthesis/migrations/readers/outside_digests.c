@@ -1,9 +1,10 @@
-/* Digests of the exports that an outside result can rest on. */
+/* Digests of the exports that an outside result can rest on. Needed for releases up to 0.9.0. */
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/bson.h"
-#include "evidenced/synthesis/domain/counts_themes_outside/outside.h"
 #include "evidenced/synthesis/domain/identity/printed.h"
+#include "evidenced/synthesis/migrations/readers/outside_results.h"
 
 #include <math.h>
 
