@@ -38,11 +38,11 @@ story('a lead states the healthy value, and pools each dose with a t interval an
   await click(page, 'Save and show the plot');
 
   const waiting = page.locator('.analysis-study', { hasText: 'Abbott' });
-  await waiting.getByLabel('What does a healthy animal score, in mm?').fill('4');
+  await waiting.getByLabel('Healthy value, in mm').fill('4');
   await waiting.getByLabel('For all studies without a sham').check();
   await audit(page, 'healthy-value');
   await click(waiting, 'Use this value');
-  await pooled(page, /5 effect sizes/);
+  await pooled(page, /5 comparisons/);
   await sees(page, 'NMD (%)');
   await audit(page, 'normalised-mean-difference');
   const { healthyValues, resultsApart, hartungKnapp, logModerators } = (await stored()).items[0]!.definition;

@@ -137,6 +137,8 @@ export function Input(props: Props) {
       return <Numeric {...props} />;
     case 'multichoice':
     case 'reference': {
+      if (props.question.measures === 'sham' && chosen.length <= 1)
+        return <Dropdown {...props} value={chosen[0]} onChange={(id) => setList(id ? [String(id)] : [])} />;
       const list = (
         <Checkboxes options={props.options} chosen={chosen} onToggle={(id) => setList(toggled(chosen, id))} />
       );

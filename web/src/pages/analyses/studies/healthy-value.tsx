@@ -11,8 +11,8 @@ export function HealthyValueForm({ result, study, unit }: StudyProps & { unit: s
     update(healthyChange(result.analysis.definition, { studyId: isForAll ? undefined : study.id, unit, value }));
   return (
     <Form inline submit="Use this value" onSubmit={(data) => save(textOf(data, 'healthy'))}>
-      <Field label={`What does a healthy animal score${unit && `, in ${unit}`}?`}>
-        <input name="healthy" required inputMode="decimal" placeholder="Such as 0 for an infarct" />
+      <Field label={`Healthy value${unit && `, in ${unit}`}`}>
+        <input name="healthy" required inputMode="decimal" />
       </Field>
       <Choice checked={isForAll} onChange={() => setForAll(!isForAll)}>
         For all studies without a sham
