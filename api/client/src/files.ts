@@ -27,12 +27,9 @@ const MATCH_MS = 5 * 60_000;
 
 function failureOf(fate: Exclude<Fate, { kind: 'success' }>): Failure {
   switch (fate.kind) {
-    case 'refused':
-      return { ...fate.problem, retryAfterMs: fate.retryAfterMs };
-    case 'unexpected':
-      return { outcome: 'Unexpected', status: fate.answer.status, text: fate.answer.text };
-    case 'unanswered':
-      return { outcome: 'Unanswered', cause: fate.cause };
+    case 'refused': return { ...fate.problem, retryAfterMs: fate.retryAfterMs };
+    case 'unexpected': return { outcome: 'Unexpected', status: fate.answer.status, text: fate.answer.text };
+    case 'unanswered': return { outcome: 'Unanswered', cause: fate.cause };
   }
 }
 
@@ -48,12 +45,7 @@ export class Files {
   }
 
   /** Attach a file. Repeating it is safe: the same bytes are the same file. */
-  upload(
-    project: string,
-    study: string,
-    file: Blob,
-    options: UploadOptions = {},
-  ): Promise<Result<Schemas['FileReceipt']>> {
+  upload(project: string, study: string, file: Blob, options: UploadOptions = {}): Promise<Result<Schemas['FileReceipt']>> {
     const { name = 'name' in file ? String(file.name) : undefined, kind, ...rest } = options;
     const path = pathOf('/v1/projects/{project}/studies/{study}/files', { project, study }, { name, kind });
     const headers = { 'Content-Type': file.type === 'application/pdf' ? file.type : 'application/octet-stream' };
@@ -62,11 +54,7 @@ export class Files {
   }
 
   /** Store a PNG or JPEG file for an outside result. The receipt's id is its `figureId`. Repeating it is safe. */
-  uploadFigure(
-    project: string,
-    file: Blob,
-    options: Omit<CommandOptions, 'headers' | 'mark'> = {},
-  ): Promise<Result<Schemas['RecordReceipt']>> {
+  uploadFigure(project: string, file: Blob, options: Omit<CommandOptions, 'headers' | 'mark'> = {}): Promise<Result<Schemas['RecordReceipt']>> {
     const path = pathOf('/v1/projects/{project}/outside-figures', { project });
     const headers = { 'Content-Type': 'application/octet-stream' };
     const mark = `${file.size} ${'lastModified' in file ? String(file.lastModified) : ''}`;
@@ -74,12 +62,7 @@ export class Files {
   }
 
   /** Store one file of a script's output, such as `values.csv`. A run lists it by its path and the receipt's id. Repeating it is safe. */
-  uploadScriptFile(
-    project: string,
-    name: string,
-    file: Blob,
-    options: Omit<CommandOptions, 'headers' | 'mark'> = {},
-  ): Promise<Result<Schemas['RecordReceipt']>> {
+  uploadScriptFile(project: string, name: string, file: Blob, options: Omit<CommandOptions, 'headers' | 'mark'> = {}): Promise<Result<Schemas['RecordReceipt']>> {
     const path = `${pathOf('/v1/projects/{project}/script-files', { project })}?path=${encodeURIComponent(name)}`;
     const headers = { 'Content-Type': 'application/octet-stream' };
     const mark = `${file.size} ${'lastModified' in file ? String(file.lastModified) : ''}`;
@@ -91,14 +74,9 @@ export class Files {
   }
 
   /** The whole file, or a range of it. A transfer that is cut off is repeated. */
-  async get(
-    project: string,
-    file: string,
-    options: Patience & { range?: ByteRange } = {},
-  ): Promise<Downloaded | Failure> {
+  async get(project: string, file: string, options: Patience & { range?: ByteRange } = {}): Promise<Downloaded | Failure> {
     const { range } = options;
-    if (range !== undefined && !(range.start >= 0 && range.start < range.end))
-      throw new RangeError('the range is empty');
+    if (range !== undefined && !(range.start >= 0 && range.start < range.end)) throw new RangeError('the range is empty');
     let bytes = new Uint8Array();
     const exchange = async (sent: Sent, signal?: AbortSignal): Promise<Exchange> => {
       try {
@@ -125,12 +103,7 @@ export class Files {
   }
 
   delete(project: string, file: string, options: CommandOptions = {}): Promise<Result<Schemas['RecordReceipt']>> {
-    return this.#commands.sendAs(
-      'DELETE',
-      pathOf('/v1/projects/{project}/files/{file}', { project, file }),
-      null,
-      options,
-    );
+    return this.#commands.sendAs('DELETE', pathOf('/v1/projects/{project}/files/{file}', { project, file }), null, options);
   }
 
   /** The limits. Check large files first: a browser may report an early refusal as a lost connection. */
@@ -140,9 +113,7 @@ export class Files {
 
   /** The studies that files belong to, in their order. Changes nothing. */
   async match(
-    project: string,
-    files: readonly Schemas['FileClues'][],
-    patience: Patience = {},
+    project: string, files: readonly Schemas['FileClues'][], patience: Patience = {},
   ): Promise<{ outcome: 'Done'; matches: Schemas['FileMatchView'][] } | Failure> {
     const path = pathOf('/v1/projects/{project}/file-matches', { project });
     const matches: Schemas['FileMatchView'][] = [];
