@@ -1,5 +1,7 @@
 // An outside result of a release is presented as a script's run.
 import assert from 'node:assert/strict';
+import { activate } from '../support/activation.js';
+import type { Schemas } from '../support/caller.js';
 import { judgement, seen, summaryOf } from '../support/grade.js';
 import { add, reviewOf } from '../support/outcome-form.js';
 import { analyse, NETWORK, outsideResult, png, trialOf, uploadFigure } from '../support/outside.js';
@@ -52,10 +54,11 @@ testUpgrade('outside results keep their ratings until a run replaces them', { fr
 
   await add(review, [trialOf({ Beta: 5, Placebo: 8 })]);
   assert.deepEqual(await states(), ['outdated', 'current', 'outdated']);
+  const inputs: Schemas['ScriptInputInput'][] = [{ name: 'network', export: 'network', analysisId }];
+  assert.equal((await script.edit({ inputs })).json.reason, 'notActivated');
+  await activate(daemon);
   const files = await uploaded(review, { ...(await script.copies()), 'values.csv': 'term,estimate\nBeta,0.5\n' });
-  await body(
-    script.edit({ inputs: [{ name: 'network', export: 'network', analysisId }], text: entered.text, run: { files } }),
-  );
+  await body(script.edit({ inputs, text: entered.text, run: { files } }));
   const replaced = await script.result();
   assert.deepEqual([replaced.outside, replaced.script!.outdated], [undefined, false]);
   assert.equal(replaced.synthesis.definition.script!.needsRereading, true);
