@@ -175,7 +175,7 @@ types:
     members: {path: "The enclosing elements, outermost first. An element's own path ends with itself."}
   export_record:
     description: One reviewer's completed answers for one study.
-    members: {answers: "In the order of the table's rows and columns.", reviewerName: "With `names`, if the reviewer has one.", studyRetracted: The study is now marked as retracted., goldState: In gold exports., consensus: "One of the study's reviewers reconciled this gold."}
+    members: {answers: "In the order of the table's rows and columns.", reviewerName: "With `names`, if the reviewer has one.", studyRetracted: The study is now marked as retracted., goldState: In gold exports., checkedBy: "Who checked this gold. Left out unless every answer is checked.", consensus: "One of the study's reviewers reconciled this gold."}
   gold_counts:
     description: The studies in a gold export by state, and those left out.
     members: {current: Gold for which no work is due., outdated: Gold whose candidates or options changed., queried: Gold with an open or accepted query., leftOut: Studies whose gold is not exported.}

@@ -1,4 +1,5 @@
 /* Tasks and current gold: everything they name exists, and answers said to be agreed equal their inputs. */
+#include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/answers.h"
@@ -13,6 +14,7 @@ struct gold_records {
     struct evd_answers answers;
     struct evd_comparison comparison;
     bool has_inputs;
+    const struct evd_form_version *published; /* at the time; read only for a snapshot with checks */
 };
 
 static void gold_read(struct evd_call *call, struct evd_verification *verification) {
@@ -39,21 +41,30 @@ static void gold_read(struct evd_call *call, struct evd_verification *verificati
     if (evd_candidates_read(call, found->snapshot->inputs, &found->comparison).code != EVD_OK) return;
     evd_reader_want_definition(call, evd_form_version_id(call->ids.project, head->form, found->snapshot->form_version),
                                &found->comparison.definition);
+    if (found->snapshot->checks.count > 0)
+        EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, head->form, found->snapshot->mapped_seq),
+                 &found->published);
     evd_reader_fetch(call);
     found->has_inputs = found->comparison.definition != NULL;
     if (found->has_inputs) evd_comparison_define(call, &found->comparison, found->comparison.definition);
 }
 
-/* The answers under removed items, which come from earlier gold. Notes whether one is from a figure. */
-static size_t count_retained(const struct gold_records *found, bool *has_figures, struct evd_arena *arena) {
-    const struct evd_definition *definition = found->comparison.definition;
+/* One for each pin. The snapshot must have as many as it says. */
+static const struct evd_answer *stored_answers(const struct gold_records *found, struct evd_arena *arena) {
     const struct evd_candidate gold = evd_gold_candidate(found->snapshot, found->answers.revisions, arena);
     struct evd_answer *answers = EVD_NEW_ARRAY(arena, struct evd_answer, gold.count);
     for (size_t i = 0; i < gold.count; i++)
         answers[i] = evd_candidate_answer(&found->comparison, &gold, i, arena);
-    const struct evd_item_index items = evd_item_index_of(definition, answers, gold.count, arena);
+    return answers;
+}
+
+/* The answers under removed items, which come from earlier gold. Notes whether one is from a figure. */
+static size_t count_retained(const struct gold_records *found, bool *has_figures, struct evd_arena *arena) {
+    const struct evd_definition *definition = found->comparison.definition;
+    const struct evd_answer *answers = stored_answers(found, arena);
+    const struct evd_item_index items = evd_item_index_of(definition, answers, found->answers.pins.count, arena);
     size_t count = 0;
-    for (size_t i = 0; i < gold.count; i++) {
+    for (size_t i = 0; i < found->answers.pins.count; i++) {
         const struct evd_item item = evd_item_of(&items, &answers[i]);
         if (!evd_item_is_removed(definition, &item) ||
             evd_comparison_find(&found->comparison, evd_context_of(&answers[i])) != NULL)
@@ -93,6 +104,21 @@ static bool follows_from_inputs(struct gold_records *found, struct evd_arena *ar
     return gold.count == pins.count && has_figures == found->snapshot->has_figures;
 }
 
+/* Is each check of the stored values, and by somebody whose extraction was not compared? */
+static bool checks_hold(const struct gold_records *found, struct evd_arena *arena) {
+    const struct evd_gold_snapshot *stored = found->snapshot;
+    if (stored->checks.count == 0) return true;
+    if (!found->has_inputs || found->published == NULL) return false;
+    struct evd_comparison comparison = found->comparison;
+    struct evd_gold_snapshot derived = {0};
+    comparison.published = evd_definition_compile(found->published, arena);
+    const struct evd_checkables items =
+        evd_checkables_of(&comparison, stored_answers(found, arena), found->answers.pins.count, arena);
+    evd_checkables_match(items, &comparison, stored, (struct evd_confirmation){0}, arena);
+    evd_checkables_record(items, &derived, arena);
+    return derived.checks.count == stored->checks.count && derived.is_checked == stored->is_checked;
+}
+
 static void check_head(struct evd_call *call, const struct evd_gold_head *head, struct gold_records *found) {
     if (evd_verify_there(call, EVD_CHECK_GOLD, EVD_IN_STUDY, head->study, found->study))
         (void)evd_verify_same(call, EVD_CHECK_GOLD, EVD_IN_STUDY, head->study, head->snapshot,
@@ -103,6 +129,12 @@ static void check_head(struct evd_call *call, const struct evd_gold_head *head, 
     if (!follows_from_inputs(found, evd_call_arena(call)))
         evd_verify_note(call, EVD_CHECK_GOLD, EVD_IN_GOLD_SNAPSHOT, head->snapshot,
                         EVD_TEXT("the answers that follow from its inputs and resolution"), EVD_TEXT("a mismatch"));
+    else if (!checks_hold(found, evd_call_arena(call)))
+        evd_verify_note(call, EVD_CHECK_GOLD, EVD_IN_GOLD_SNAPSHOT, head->snapshot,
+                        EVD_TEXT("checks of its answers, by people who did not extract them"), EVD_TEXT("a mismatch"));
+    if (found->study != NULL)
+        (void)evd_verify_number(call, EVD_CHECK_GOLD, EVD_IN_STUDY, head->study, found->snapshot->is_checked,
+                                evd_task_find(found->study, head->form)->is_checked);
 }
 
 static void gold_check(struct evd_call *call, struct evd_verification *verification) {

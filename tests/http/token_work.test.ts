@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Browser, ORIGIN, operatorLink } from './support/browser.js';
 import { Caller } from './support/caller.js';
+import { askForChecks, checkAll } from './support/checking.js';
 import { Daemon } from './support/daemon.js';
 import { approve, choose, reconcile, taskPath } from './support/gold.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
@@ -84,6 +85,25 @@ test('final answers that a token sent are not called a person’s', async () => 
   assert.doesNotMatch(await section(review, 'collection'), /settled|resolved/);
   const { text } = await review.admin.get(`${review.path}/exports/methods.txt`);
   assert.match(text, /Data were extracted by two reviewers \(1 study\)/);
+});
+
+test('a token confirms no answers, in a draft or in final answers', async () => {
+  const review = await Review.ready(daemon, 1, { target: 1 });
+  const [person, script] = await memberWithScript(review);
+  await askForChecks(review);
+  await body(
+    (await review.member('reviewer')).post(`${review.session()}/complete`, review.body({ randomised: false })),
+  );
+  const path = `${taskPath(review)}/task`;
+  const { request } = await checkAll(script, taskPath(review));
+  const { inputEtag: _, baseGold: __, ...draft } = request;
+  assert.match((await script.refused('Refused', 'PUT', `${path}/draft`, { body: draft })).detail, /personal token/);
+  assert.match(
+    (await script.refused('Refused', 'POST', `${path}/complete`, { body: request })).detail,
+    /personal token/,
+  );
+  await body(person.post(`${path}/complete`, request));
+  assert.match(await section(review, 'collection'), /another checked every answer/);
 });
 
 test('a change request is marked by how its author sent it, and not by its approval', async () => {

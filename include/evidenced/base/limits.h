@@ -69,6 +69,8 @@
 #define EVD_LIMIT_STUDY_BATCH           1000   /* studies in one request or batch */
 #define EVD_LIMIT_STUDY_IDENTIFIERS     8      /* of one study */
 #define EVD_LIMIT_PINS                  10000  /* answers of one session */
+#define EVD_LIMIT_CHECKS                20000  /* items to check in one study's final answers */
+#define EVD_LIMIT_CHECKING_PERIODS      100    /* times that a form remembers asking for checks */
 #define EVD_LIMIT_QUOTES                10     /* of one answer or exclusion */
 #define EVD_LIMIT_QUOTE_BYTES           4000   /* of one quote's text */
 #define EVD_LIMIT_QUOTE_RECTANGLES      100    /* of one quote */

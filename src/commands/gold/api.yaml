@@ -97,6 +97,8 @@ operations:
 
       It refuses an unconfirmed choice in a changed row (`choiceOutdated`), an option that the published form has removed
       (`optionRemoved`), and more events or cases than participants (`tooManyEvents`). A completed stage must be reopened first.
+
+      While the form has `checking`, it also refuses each item that nobody has checked (`unchecked`, with the outcome as `found`).
     request: {generation: 1, inputEtag: 6e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, baseGold: null, baseVersion: null, resolution: {answers: [{question: participants, value: 120, baseRevision: null}]}}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: reconciled, generation: 2, goldId: 8e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, versionId: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, openQueries: 0, reviewRequested: false}}
   ApproveUnanimous:
@@ -178,6 +180,7 @@ operations:
 
 members:
   approval: What a bulk approval did; in a dry run, what it would do.
+  checking: Final answers need a check by somebody who did not extract the study.
   assigneeId: The reconciler for whom the task is reserved.
   candidate: A candidate's label in the comparison, such as `A`.
   consensus: An administrator or reconciler who extracted a study may reconcile it, once all its sessions are completed.
@@ -236,7 +239,7 @@ types:
     members:
       approved: "Published as gold."
       differing: "Need a reconciler."
-      skipped: "Answered by too few reviewers, being worked on, queried, locked, hidden from the requester, unreadable or in a completed stage."
+      skipped: "Answered by too few reviewers, awaiting a check, being worked on, queried, locked, hidden from the requester, unreadable or in a completed stage."
   task_view:
     description: The reconciliation of one study's form.
     members:
@@ -247,6 +250,7 @@ types:
       versionId: "The last Save or Complete."
       retractionId: "The snapshot that retracted the gold, until gold is published again."
       reviewRequested: "A requested review is outstanding."
+      needsCheck: "It is `reconciled`, but the form asks for checks that its gold lacks. It is listed, and offered to those who did not extract the study."
   task_page:
     description: A page of tasks.
   requested_review_view:
@@ -279,8 +283,24 @@ types:
     members:
       candidate: "The candidate's label."
       name: "Its author's name."
+  check_item:
+    description: "What one check covers: an outcome with everything under it, the list of outcomes that the form does not list, or another question with its answers and blanks for all arms."
+    members:
+      question: "Its id. For an outcome, and for the list of the others, that of the unit which holds outcomes."
+      outcome: "A listed outcome's option id, or another outcome's name."
+      listed: "`outcome` is an option id."
+      instances: "The ids of the outcome's instances. Left out if the study does not report it."
+      digest: "Of its values and their arms' names, after the corrections of the draft, or else of `saved`. Notes and quotes do not count."
+      checkedBy: "Who checked these same values in the current gold."
+  gold_check:
+    description: Somebody who did not extract the study confirmed one item.
+    members:
+      question: "As in the comparison's `itemsToCheck`."
+      outcome: "A listed outcome's option id, or another outcome's name."
+      digest: "Of the values that were confirmed."
+      checkedBy: "Who confirmed them."
   comparison_view:
-    description: A task's candidates. Only a caller who wrote one of them is told the authors.
+    description: A task's candidates. Only a caller who wrote one of them, or who checks the only one, is told the authors.
     members:
       task: "The task."
       inputsChanged: "The candidates changed after they were pinned. Start again to see them."
@@ -288,11 +308,13 @@ types:
       presentNames: Of the outcomes that were renamed.
       ownCandidate: "The label of the caller's own answers."
       stableOrder: "The candidates' labels, in an order that stays when their answers change, and that does not tell who they are."
-      names: "Present only with `ownCandidate`. An author without a name is left out."
+      names: "Present with `ownCandidate`, and for the only candidate of a form with `checking`. An author without a name is left out."
       rows: "By path, then in the form's order. Changed rows that no candidate answers come last."
       saved: "The last saved resolution. Unless a draft continues it, it is carried over to these candidates. It then also offers the final answers to additions that none of them was asked for, even if nothing was saved yet."
       draft: "The caller's autosave. If it continues the last Save, it is carried over to these candidates."
       draftBaseVersion: "The version that the draft is based on."
+      itemsToCheck: "Present while the form has `checking`."
+      draftChecked: "The digests in the caller's draft."
       refusedAutosave: "The resolution of the caller's last refused autosave. It may be older than `saved`."
       refusedSave: "The resolution of the caller's last refused Save or Complete. It may be older than `saved`."
       draftEtag: "The etag of the caller's draft; 0 before the first."
@@ -313,6 +335,8 @@ types:
       withdrawn: "Every extraction behind it was withdrawn, so it is in no result or export, and has no `state`."
       consensus: "One of the study's reviewers reconciled it."
       retractionReason: "Set if this snapshot is a retraction, which has no answers."
+      checks: "Those of its items that are checked."
+      checkedBy: "Who checked it. Left out unless every item is checked."
       correctionReason: "The `reason` that it was published with."
       answers: "All accepted answers."
       presentNames: Of the outcomes that were renamed.
@@ -352,6 +376,7 @@ types:
       generation: "The generation of the editor claim."
       draftEtag: "The etag of the caller's draft; 0 before the first."
       baseVersion: "The task's `versionId` as the reconciler saw it."
+      checked: "The digests that the caller has confirmed so far. Complete must send them again."
   reconciliation_draft_receipt:
     description: A stored autosave.
     members:
@@ -364,6 +389,8 @@ types:
       draftEtag: "The etag of the caller's draft; 0 before the first."
       baseVersion: "The task's `versionId` as the reconciler saw it."
       baseGold: "The task's `goldId`."
+      checked: "The digests of the comparison's `itemsToCheck` that the caller has confirmed. One that matches nothing is ignored. Refused from a reviewer of the study, and with a personal token. Save keeps them in the draft."
+      leaveUnchecked: "Publish although the form has `checking` and some items are unchecked."
       completeAnyway: "Publish from the pinned candidates even if they have changed."
       reason: "For Complete: why it changes gold answers or overrules all candidates. The checks then do not list those answers as `goldDiffers`."
   task_receipt:

@@ -90,8 +90,10 @@ static struct approval read_approval(struct evd_call *call, const struct evd_tas
     if (gold.count > EVD_LIMIT_PINS ||
         !evd_approval_has_enough_reviewers(comparison, gold, earlier.answers, read->form->capacity->target, arena))
         return (struct approval){0};
-    return (struct approval){.publication = evd_gold_read(call, read, comparison, gold, snapshot),
-                             .retained = gold.count - resolved};
+    struct evd_gold_publication *publication =
+        evd_gold_read(call, read, comparison, gold, snapshot, (struct evd_uuids){0});
+    const bool awaits_check = !is_imported && evd_gold_lacks_checks(publication, read->form);
+    return (struct approval){.publication = awaits_check ? NULL : publication, .retained = gold.count - resolved};
 }
 
 struct evd_gold_publication *evd_gold_read_unanimous(struct evd_call *call, const struct evd_task_reads *read,

@@ -29,6 +29,7 @@ struct comparing {
     evd_uuid *ranks;                   /* by candidate: what `stableOrder` sorts by */
     struct evd_comparison comparison;
     const struct evd_renames *renames;
+    struct evd_checkables items; /* none unless the form asks for checks */
     struct evd_outcome outcome;
 };
 
@@ -66,7 +67,8 @@ static void read_sessions(struct evd_call *call, struct comparing *state) {
 
 static void want_authors(struct evd_call *call, struct comparing *state) {
     const struct evd_comparison *comparison = &state->comparison;
-    if (evd_comparison_candidate(comparison, call->caller) == NULL) return;
+    const bool is_check = state->form->checking && comparison->candidate_count == 1; /* there is nobody to favour */
+    if (!is_check && evd_comparison_candidate(comparison, call->caller) == NULL) return;
     state->authors = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_person *, comparison->candidate_count);
     for (size_t i = 0; i < comparison->candidate_count; i++)
         evd_reader_want_person(call, comparison->candidates[i].author, &state->authors[i]);
@@ -133,6 +135,8 @@ static void comparison_read(struct evd_call *call) {
     evd_earlier_sizes_offer(call, state->study, &state->comparison, &state->based.resolution);
     if (!has_seen_inputs(state, task))
         evd_earlier_gold_offer(call, state->study, &state->comparison, &state->based.resolution);
+    if (state->form->checking)
+        state->items = evd_checkables_read(call, task, &state->comparison, &state->based.resolution);
 }
 
 static struct evd_outcome comparison_refuse(struct evd_call *call) {
@@ -282,12 +286,14 @@ static void comparison_derive(struct evd_call *call) {
         view.draft = has_draft ? &state->based.resolution : show_overtaken(call, state);
         view.draft_base = state->draft->base_version;
         view.draft_etag = state->draft->base.version;
+        view.checked = state->draft->checked;
     }
     if (state->refused_save != NULL) view.refused_save = state->refused_save->resolution;
     if (state->refused_autosave != NULL) view.refused_autosave = state->refused_autosave->resolution;
     show_resolutions(call, &view);
     show_rows(state, &view, evd_call_arena(call));
     show_names(state, &view, evd_call_arena(call));
+    evd_checkables_show(state->items, &view, evd_call_arena(call));
     view.stable_order = stable_order(state, evd_call_arena(call));
     const struct evd_present_names names =
         evd_present_names_show_compared(state->renames, comparison, evd_call_arena(call));

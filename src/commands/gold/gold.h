@@ -10,6 +10,7 @@
 
 #include "commands/gold/views.h"
 #include "commands/support.h"
+#include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/domain/stages/claim.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/stages/summary.h"
@@ -85,15 +86,35 @@ void evd_earlier_gold_offer(struct evd_call *call, const struct evd_study *study
 void evd_earlier_sizes_offer(struct evd_call *call, const struct evd_study *study,
                              const struct evd_comparison *comparison, struct evd_resolution *resolution);
 
+/** Refuses digests from a personal token, from one of the study's reviewers, or for a form that never asked for any. */
+struct evd_outcome evd_task_refuse_checker(const struct evd_call *call, const struct evd_task_reads *read,
+                                           struct evd_uuids checked);
+
+/** The items of the final answers that the resolution would give, with the checks that they keep from the task's gold.
+ */
+struct evd_checkables evd_checkables_read(struct evd_call *call, const struct evd_gold_task *task,
+                                          const struct evd_comparison *comparison,
+                                          const struct evd_resolution *resolution);
+
+/** Add those that need a check, or have one, to the view. */
+void evd_checkables_show(struct evd_checkables items, struct evd_comparison_view *view, struct evd_arena *arena);
+
 struct evd_gold_publication;
 
 /**
  * Read what publishing `gold` needs. The answers must be valid. `snapshot` gives the inputs, form version, publisher
- * and flags. For a retraction, pass no answers, a NULL comparison, and the reason in `snapshot`.
+ * and flags. `checked` are the digests that the caller has confirmed. For a retraction, pass no answers, a NULL
+ * comparison, and the reason in `snapshot`.
  */
 struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct evd_task_reads *read,
                                            struct evd_comparison *comparison, struct evd_gold_answers gold,
-                                           struct evd_gold_snapshot snapshot);
+                                           struct evd_gold_snapshot snapshot, struct evd_uuids checked);
+
+/** The publication's items with their checkers. None if the form never asked for checks. */
+struct evd_checkables evd_gold_checkables(const struct evd_gold_publication *publication);
+
+/** Does the form ask for checks that the publication lacks? */
+bool evd_gold_lacks_checks(const struct evd_gold_publication *publication, const struct evd_form *form);
 
 /**
  * Like evd_gold_read, for the answers that all candidates agree on. `comparison` holds `inputs` as its candidates.

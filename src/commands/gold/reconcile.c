@@ -91,6 +91,10 @@ static bool is_repeated(struct evd_call *call, const struct evd_reconciliation_d
     const struct evd_reconciliation_draft_request *request = call->request;
     if (draft->base.version != request->draft_etag + 1) return false;
     if (draft->resolution == NULL || request->resolution == NULL) return draft->resolution == request->resolution;
+    if (draft->checked.count != request->checked.count ||
+        (draft->checked.count > 0 &&
+         memcmp(draft->checked.items, request->checked.items, draft->checked.count * sizeof(evd_uuid)) != 0))
+        return false;
     return evd_bson_equal(&evd_type_resolution, draft->resolution, request->resolution, evd_call_arena(call));
 }
 
@@ -101,6 +105,8 @@ static struct evd_outcome draft_refuse(struct evd_call *call) {
     if (request->draft_etag != state->draft->base.version && !is_repeated(call, state->draft))
         return evd_stale_number(call, "draft", request->draft_etag, state->draft->base.version);
     if (request->resolution == NULL) return evd_ok();
+    const struct evd_outcome checker = evd_task_refuse_checker(call, &state->read, request->checked);
+    if (checker.code != EVD_OK) return checker;
     struct evd_draft_content content = evd_resolution_content(request->resolution);
     return evd_draft_refuse_size(call, &content);
 }
@@ -121,6 +127,7 @@ static void draft_derive(struct evd_call *call) {
     evd_call_receipt(call, &evd_type_reconciliation_draft_receipt, &receipt);
     if (is_repeated(call, state->draft)) return;
     state->draft->resolution = request->resolution;
+    state->draft->checked = request->resolution == NULL ? (struct evd_uuids){0} : request->checked;
     state->draft->basis = request->resolution == NULL ? NULL : EVD_CHANGE(call, resolution_basis, &state->based.basis);
     state->draft->base_version = request->base_version;
     EVD_PUT_RECORD(call, reconciliation_draft, state->draft);
@@ -208,6 +215,16 @@ static struct evd_text reason_of(const struct evd_reconcile_request *request) {
     return request->reason.size_bytes == 0 || evd_text_trim(request->reason).size_bytes == 0 ? none : request->reason;
 }
 
+static struct evd_outcome refuse_unchecked(struct evd_call *call, struct reconciling *state) {
+    const struct evd_reconcile_request *request = call->request;
+    const struct evd_checkables items = evd_gold_checkables(state->publication);
+    if (items.count > EVD_LIMIT_CHECKS && (request->checked.count > 0 || !request->leaves_unchecked))
+        return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_CHECKS, "items to check");
+    if (evd_gold_lacks_checks(state->publication, state->read.form) && !request->leaves_unchecked)
+        evd_checkables_note_open(items, &state->errors);
+    return evd_errors_outcome(&state->errors);
+}
+
 /* Which answer heads to read follows from the validated result, so the checks run between the reads. */
 static struct evd_outcome prepare(struct evd_call *call, struct reconciling *state) {
     const struct evd_reconcile_request *request = call->request;
@@ -215,6 +232,7 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
     state->current_etag = evd_input_etag(evd_task_inputs_read(call, state->read.study, call->ids.form));
     state->version = evd_reconciliation_version_id(&state->read, call->command_id);
     struct evd_outcome outcome = refuse_bases(call, state);
+    if (outcome.code == EVD_OK) outcome = evd_task_refuse_checker(call, &state->read, request->checked);
     if (outcome.code != EVD_OK) return outcome;
     if (is_consensus(call, state)) evd_task_want_partners(call, &state->read, &state->partners);
     state->comparison = evd_task_comparison_read(call, state->read.study, state->read.form);
@@ -233,23 +251,24 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
                                state->comparison.definition, evd_call_arena(call));
     if (gold.count > EVD_LIMIT_PINS) return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_PINS, "gold answers");
     if (completes(call)) evd_choices_check(&state->comparison, &state->based, &state->errors);
-    if (state->errors.total == 0 && completes(call))
-        state->publication = evd_gold_read(
-            call, &state->read, &state->comparison, gold,
-            (struct evd_gold_snapshot){.inputs = state->read.task->inputs,
-                                       .saved = state->version,
-                                       .by_value = state->based.basis.by_value,
-                                       .scores_all = state->based.basis.scores_all,
-                                       .by_outcome = state->based.basis.by_outcome,
-                                       .arms = state->based.basis.arms,
-                                       .by_duty = state->comparison.by_duty,
-                                       .form_version = evd_definition_version(state->comparison.definition)->seq,
-                                       .published_by = call->caller,
-                                       .with_token = evd_call_uses_token(call),
-                                       .reason = reason_of(request),
-                                       .by_consensus = is_consensus(call, state),
-                                       .completed_anyway = !evd_uuid_equal(request->inputs, state->current_etag)});
-    return evd_errors_outcome(&state->errors);
+    if (state->errors.total > 0 || !completes(call)) return evd_errors_outcome(&state->errors);
+    state->publication = evd_gold_read(
+        call, &state->read, &state->comparison, gold,
+        (struct evd_gold_snapshot){.inputs = state->read.task->inputs,
+                                   .saved = state->version,
+                                   .by_value = state->based.basis.by_value,
+                                   .scores_all = state->based.basis.scores_all,
+                                   .by_outcome = state->based.basis.by_outcome,
+                                   .arms = state->based.basis.arms,
+                                   .by_duty = state->comparison.by_duty,
+                                   .form_version = evd_definition_version(state->comparison.definition)->seq,
+                                   .published_by = call->caller,
+                                   .with_token = evd_call_uses_token(call),
+                                   .reason = reason_of(request),
+                                   .by_consensus = is_consensus(call, state),
+                                   .completed_anyway = !evd_uuid_equal(request->inputs, state->current_etag)},
+        request->checked);
+    return refuse_unchecked(call, state);
 }
 
 static void save_read(struct evd_call *call) {
@@ -269,6 +288,7 @@ static void save_keep(struct evd_call *call) {
 }
 
 static void save_derive(struct evd_call *call) {
+    const struct evd_reconcile_request *request = call->request;
     const struct reconciling *state = call->state;
     struct evd_gold_task *task = state->read.task;
     evd_reconciliation_version_write(call, &state->read, &state->based, call->caller);
@@ -276,6 +296,10 @@ static void save_derive(struct evd_call *call) {
     task->settled_for = evd_uuid_nil();
     state->draft->resolution = NULL;
     state->draft->basis = NULL;
+    if (completes(call))
+        state->draft->checked = (struct evd_uuids){0};
+    else if (request->checked.count > 0)
+        state->draft->checked = request->checked;
     EVD_PUT_RECORD(call, reconciliation_draft, state->draft);
     evd_task_touch(call, task);
     if (state->publication != NULL) evd_gold_write(call, &state->read, state->publication);

@@ -14,9 +14,9 @@ static void retract_read(struct evd_call *call) {
     state->read = evd_task_read(call);
     if (state->read.task == NULL || evd_uuid_is_nil(state->read.task->gold)) return;
     EVD_WANT(call, GOLD_SNAPSHOT, state->read.task->gold, &state->gold);
-    state->publication =
-        evd_gold_read(call, &state->read, NULL, (struct evd_gold_answers){0},
-                      (struct evd_gold_snapshot){.published_by = call->caller, .retraction = request->reason});
+    state->publication = evd_gold_read(
+        call, &state->read, NULL, (struct evd_gold_answers){0},
+        (struct evd_gold_snapshot){.published_by = call->caller, .retraction = request->reason}, (struct evd_uuids){0});
     if (state->gold != NULL && state->gold->by_consensus) evd_task_want_partners(call, &state->read, &state->partners);
 }
 

@@ -21,6 +21,7 @@ struct evd_gold_publication {
     struct gold_slot *slots; /* by answer */
     struct evd_gold_snapshot snapshot;
     struct evd_lineage lineage;
+    struct evd_checkables items;
     const struct evd_gold_snapshot *previous;
     const struct evd_gold_head *head;
     /* The fingerprint to store in the task's `settled_for`. The task is reconciled while its candidates match it. */
@@ -73,9 +74,26 @@ static evd_uuid read_settled(struct evd_call *call, const struct evd_task_reads 
                                                                       : evd_task_unsettled(form);
 }
 
+static void add_checks(struct evd_call *call, struct evd_gold_publication *publication,
+                       const struct evd_comparison *comparison, struct evd_uuids checked) {
+    struct evd_arena *arena = evd_call_arena(call);
+    publication->items = evd_checkables_of(comparison, publication->gold.answers, publication->gold.count, arena);
+    evd_checkables_match(publication->items, comparison, publication->previous,
+                         (struct evd_confirmation){.checker = call->caller, .digests = checked}, arena);
+    evd_checkables_record(publication->items, &publication->snapshot, arena);
+}
+
+struct evd_checkables evd_gold_checkables(const struct evd_gold_publication *publication) {
+    return publication->items;
+}
+
+bool evd_gold_lacks_checks(const struct evd_gold_publication *publication, const struct evd_form *form) {
+    return form->checking && !publication->snapshot.is_checked;
+}
+
 struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct evd_task_reads *read,
                                            struct evd_comparison *comparison, struct evd_gold_answers gold,
-                                           struct evd_gold_snapshot snapshot) {
+                                           struct evd_gold_snapshot snapshot, struct evd_uuids checked) {
     struct evd_gold_publication *publication = EVD_NEW(evd_call_arena(call), struct evd_gold_publication);
     struct gold_slot *slots = EVD_NEW_ARRAY(evd_call_arena(call), struct gold_slot, gold.count);
     evd_uuid task = evd_task_id(read->study->base.id, read->task->form);
@@ -101,6 +119,8 @@ struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct e
     evd_reader_fetch(call);
     publication->settles = read_settled(call, read, snapshot.inputs);
     if (comparison != NULL) read_lineage(call, publication, read->task->form, comparison);
+    if (comparison != NULL && evd_form_has_asked_checks(read->form, UINT64_MAX))
+        add_checks(call, publication, comparison, checked);
     return publication;
 }
 
@@ -203,6 +223,7 @@ void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read,
         if (publication->targets[i] != NULL && !keeps_value(publication, publication->targets[i]))
             evd_query_close(call, task, EVD_CHANGE(call, gold_query, publication->queries[i]), EVD_QUERY_ADDRESSED);
     task->settled_for = publication->settles;
+    task->is_checked = snapshot->is_checked;
     task->retraction = evd_uuid_nil();
     if (evd_uuid_is_nil(snapshot->saved)) task->saved = evd_uuid_nil();
     if (snapshot->retraction.size_bytes > 0) {

@@ -212,7 +212,7 @@ static bool try_entry(struct evd_call *call, const struct evd_workflow *workflow
         return true;
     }
     if (read.outcome.code != EVD_OK || evd_study_is_blocked(call, study) ||
-        evd_task_state_of(read.study, entry->form) != EVD_TASK_OPEN ||
+        !evd_task_is_offered_to(read.study, entry->form, call->caller) ||
         evd_task_refuse_editor(read.study, read.form, call->caller, call->now_ms).code != EVD_OK)
         return false;
     state->read = read;

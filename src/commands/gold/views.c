@@ -1,6 +1,7 @@
 /* Gold snapshots, and the queues of tasks, requested reviews and queries. */
 #include "commands/gold/views.h"
 
+#include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/domain/reconciliation/correction.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/stages/position.h"
@@ -33,7 +34,8 @@ struct evd_task_view *evd_task_show(struct evd_call *call, const struct evd_stud
                                  .retraction = task->retraction,
                                  .saved = task->saved,
                                  .open_queries = (int64_t)task->queries.count,
-                                 .review_requested = task->review != NULL};
+                                 .review_requested = task->review != NULL,
+                                 .needs_check = evd_task_needs_check(study, form)};
     return evd_arena_copy(evd_call_arena(call), &view, sizeof view);
 }
 
@@ -144,6 +146,8 @@ static void gold_derive(struct evd_call *call) {
                                  .by_consensus = snapshot->by_consensus,
                                  .retraction = snapshot->retraction,
                                  .reason = snapshot->reason,
+                                 .checks = {snapshot->checks.items, snapshot->checks.count},
+                                 .checkers = evd_gold_checkers(snapshot, evd_call_arena(call)),
                                  .outdated = state->state == EVD_GOLD_OUTDATED ||
                                              evd_task_state_of(state->study, call->ids.form) != EVD_TASK_RECONCILED};
     view.answers.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_gold_answer, state->shown.count);

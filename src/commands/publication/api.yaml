@@ -344,6 +344,7 @@ types:
       stages: "The stages to change; at least one."
       reviewers: "How many people vote on each study, or extract it."
       consensus: "They may settle their own differences. Otherwise a third person does."
+      checking: "For forms: whether final answers need a check by somebody who did not extract the study. Left out: unchanged."
   revise_policy_request:
     description: "A new policy for one publication."
     members:

@@ -14,7 +14,8 @@ static struct evd_form_view view_of(const struct evd_call *call, const struct ev
                                  .policies = {form->policies.items, form->policies.count},
                                  .policy_generation = form->policy_generation,
                                  .capacity = form->capacity,
-                                 .consensus = form->consensus};
+                                 .consensus = form->consensus,
+                                 .checking = form->checking};
     if (form->published_seq > 0)
         view.published_id = evd_form_version_id(call->ids.project, form->base.id, form->published_seq);
     view.stages.items = form->bound_stages.items;

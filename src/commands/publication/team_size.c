@@ -5,6 +5,7 @@
  * the settings of a stage. One re-evaluation fences all those profiles and stages.
  */
 #include "commands/publication/publication.h"
+#include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
@@ -40,6 +41,15 @@ static bool changes_target(const struct evd_form *form, const struct evd_team_si
     return form != NULL && form->capacity->target != request->reviewers;
 }
 
+static bool changes_checking(const struct evd_form *form, const struct evd_team_size_request *request) {
+    return form != NULL && request->checking_presence == EVD_GIVEN && form->checking != request->checking;
+}
+
+/* Either change counts the form's studies again. */
+static bool changes_form_work(const struct evd_form *form, const struct evd_team_size_request *request) {
+    return changes_target(form, request) || changes_checking(form, request);
+}
+
 /* Adds the id, unless it is nil or already there. */
 static bool is_new(struct evd_uuids *seen, evd_uuid id, struct evd_arena *arena) {
     if (evd_uuid_is_nil(id) || evd_uuids_contain(*seen, id)) return false;
@@ -72,7 +82,7 @@ static void resize_read(struct evd_call *call) {
     evd_reader_fetch(call);
     for (struct resized_stage *stage = state->stages; stage < state->stages + request->stages.count; stage++) {
         if (stage->profile != NULL && has_size(stage->profile->agreement, request)) stage->profile = NULL;
-        if (changes_target(stage->form, request))
+        if (changes_form_work(stage->form, request))
             EVD_LIST_PUT(arena, state->fenced, NULL, &stage->rules->stage->base.id);
         if (stage->profile == NULL || stage->profile->published_seq == 0) continue;
         EVD_LIST_PUT(arena, state->fenced, NULL, &stage->profile->base.id);
@@ -96,7 +106,9 @@ static struct evd_outcome refuse_stage(struct evd_call *call, const struct resiz
     if (stage->rules == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     struct evd_outcome outcome = evd_settings_refuse(call, stage->rules, stage->rules->stage->settings_seq);
     if (outcome.code == EVD_OK && stage->profile != NULL) outcome = refuse_profile(call, stage);
-    if (outcome.code != EVD_OK || !changes_target(stage->form, call->request)) return outcome;
+    if (outcome.code == EVD_OK && changes_checking(stage->form, call->request))
+        outcome = evd_call_require_level(call, EVD_LEVEL_SAFE_DEFAULTS);
+    if (outcome.code != EVD_OK || !changes_form_work(stage->form, call->request)) return outcome;
     if (stage->form->fence != NULL) return evd_outcome_of(EVD_FENCED);
     return evd_bound_stages_refuse(call, state->workflow, stage->form->base.id);
 }
@@ -149,9 +161,13 @@ static void write_form(struct evd_call *call, const struct resized_stage *stage,
     const struct evd_team_size_request *request = call->request;
     struct evd_form *form = EVD_CHANGE(call, form, stage->form);
     form->consensus = request->consensus;
-    if (changes_target(stage->form, request)) {
-        const struct evd_capacity capacity = {.target = request->reviewers,
-                                              .imported_suffices = form->capacity->imported_suffices};
+    if (changes_checking(stage->form, request))
+        evd_form_set_checking(form, request->checking, call->stamp, evd_call_arena(call));
+    if (changes_form_work(stage->form, request)) {
+        struct evd_capacity capacity = *form->capacity;
+        if (changes_target(stage->form, request))
+            capacity =
+                (struct evd_capacity){.target = request->reviewers, .imported_suffices = capacity.imported_suffices};
         struct evd_settings_version settings = *stage->rules->settings;
         settings.base.id = evd_settings_version_id(call->ids.project, settings.stage, ++settings.seq);
         settings.capacity = form->capacity = evd_arena_copy(evd_call_arena(call), &capacity, sizeof capacity);

@@ -83,6 +83,7 @@ types:
       maxUnfinishedStudies: "How many unfinished studies one reviewer may hold."
       capacity: "The bound form's new target and cap, in every stage that binds it."
       clear: "Members to remove: `formId`, `profileId`, `requiresInclude`, `maxUnfinishedStudies`, `secondVotesFirst`."
+      checking: "Whether the form's final answers need a check by somebody who did not extract the study. Left out: unchanged."
       force: "Confirms a lower target or cap, which can cost reviewers their claims."
   complete_stage_request:
     description: "How to complete it."

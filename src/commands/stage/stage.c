@@ -4,11 +4,13 @@
 #include "commands/project/setup.h"
 #include "commands/stage/omission.h"
 #include "commands/support.h"
+#include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/domain/screening/ranking.h"
 #include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/forms.h"
 #include "evidenced/workflow/settings.h"
@@ -103,8 +105,12 @@ static struct evd_outcome refuse_bindings(struct evd_call *call, const struct se
     return evd_ok();
 }
 
-/* Writes the settings version, and updates the forms' lists of stages. `capacity` is the form's new one, or NULL. */
-static void write_settings(struct evd_call *call, struct settings_change *change, struct evd_capacity *capacity) {
+/*
+ * Writes the settings version, and updates the forms' lists of stages. `capacity` is the form's new one, or NULL.
+ * `toggles_checking` turns the form's checking on if it is off, and off if it is on.
+ */
+static void write_settings(struct evd_call *call, struct settings_change *change, struct evd_capacity *capacity,
+                           bool toggles_checking) {
     struct evd_settings_version *settings = &change->settings;
     settings->base.id = evd_settings_version_id(call->ids.project, settings->stage, settings->seq);
     settings->capacity = capacity;
@@ -113,10 +119,11 @@ static void write_settings(struct evd_call *call, struct settings_change *change
     evd_definition_guard_write(call, change->guard);
     if (change->old != NULL && change->old->form != NULL && change->old->form != change->form)
         evd_form_unbind(call, change->old->form, settings->stage);
-    if (!binds_anew(change) && capacity == NULL) return;
+    if (!binds_anew(change) && capacity == NULL && !toggles_checking) return;
     struct evd_form *form = EVD_CHANGE(call, form, change->form);
     if (binds_anew(change)) EVD_LIST_PUT(evd_call_arena(call), form->bound_stages, NULL, &settings->stage);
     if (capacity != NULL) form->capacity = capacity;
+    if (toggles_checking) evd_form_set_checking(form, !form->checking, call->stamp, evd_call_arena(call));
     form->binding_seq++;
     EVD_REPLACE_RECORD(call, form, form);
 }
@@ -217,7 +224,7 @@ static void create_derive(struct evd_call *call) {
         change->settings.profile =
             evd_setup_write_profile(call, &stage, request->new_profile, change->required != NULL);
     EVD_INSERT_RECORD(call, stage, &stage);
-    write_settings(call, change, NULL);
+    write_settings(call, change, NULL, false);
     if (has_published_form(change)) (void)evd_reevaluation_begin(call, stage.base.id);
     evd_receipt_of_record(call, &stage.base);
 }
@@ -284,6 +291,16 @@ static struct evd_outcome refuse_capacity(struct evd_call *call, const struct se
     return evd_bound_stages_refuse(call, change->workflow, change->settings.form);
 }
 
+static bool changes_checking(const struct evd_stage_settings_request *request, const struct evd_form *form) {
+    return request->checking_presence == EVD_GIVEN && request->checking != (form != NULL && form->checking);
+}
+
+static struct evd_outcome refuse_checking(struct evd_call *call, const struct settings_change *change) {
+    if (change->form == NULL) return evd_invalid(call, "/checking", EVD_ERROR_STAGE_WITHOUT_FORM);
+    const struct evd_outcome level = evd_call_require_level(call, EVD_LEVEL_SAFE_DEFAULTS);
+    return level.code == EVD_OK ? evd_bound_stages_refuse(call, change->workflow, change->settings.form) : level;
+}
+
 static struct evd_outcome publish_refuse(struct evd_call *call) {
     const struct evd_stage_settings_request *request = call->request;
     const struct settings_change *change = call->state;
@@ -296,6 +313,7 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     if (outcome.code == EVD_OK) outcome = refuse_bindings(call, change);
     if (outcome.code == EVD_OK)
         outcome = evd_chain_refuse_gap(call, change->workflow, change->settings.stage, &change->settings);
+    if (outcome.code == EVD_OK && changes_checking(request, change->form)) outcome = refuse_checking(call, change);
     return outcome.code == EVD_OK && request->capacity != NULL ? refuse_capacity(call, change) : outcome;
 }
 
@@ -310,8 +328,9 @@ static bool changes_work(const struct evd_settings_version *old, const struct ev
 static void publish_derive(struct evd_call *call) {
     const struct evd_stage_settings_request *request = call->request;
     struct settings_change *change = call->state;
-    write_settings(call, change, request->capacity);
-    bool notifies = request->capacity != NULL || changes_work(change->old->settings, &change->settings);
+    write_settings(call, change, request->capacity, changes_checking(request, change->form));
+    bool notifies = request->capacity != NULL || changes_checking(request, change->form) ||
+                    changes_work(change->old->settings, &change->settings);
     struct evd_stage *stage = EVD_CHANGE(call, stage, change->old->stage);
     evd_stage_omit_excluded(call, stage);
     evd_settings_activate(call, stage, (struct evd_text){0}, notifies);

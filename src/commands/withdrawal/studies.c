@@ -197,7 +197,8 @@ static struct evd_outcome read_retractions(struct evd_call *call, struct item *i
         EVD_WANT(call, FORM, read.task->form, &read.form);
         evd_reader_fetch(call);
         if (read.form == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-        item->retractions[i] = evd_gold_read(call, &read, NULL, (struct evd_gold_answers){0}, retraction);
+        item->retractions[i] =
+            evd_gold_read(call, &read, NULL, (struct evd_gold_answers){0}, retraction, (struct evd_uuids){0});
     }
     return evd_ok();
 }

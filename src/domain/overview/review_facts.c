@@ -15,6 +15,7 @@ static struct evd_stage_facts stage_facts_of(const struct evd_overview_stage *st
     } else if (rules->form != NULL) {
         facts.reviewers = rules->form->capacity->target;
         facts.consensus = rules->form->consensus;
+        facts.checking = rules->form->checking;
     }
     return facts;
 }

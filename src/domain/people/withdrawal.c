@@ -44,7 +44,9 @@ bool evd_withdrawal_has_external_work(const struct evd_study *study, evd_uuid me
 }
 
 bool evd_withdrawal_retracts(const struct evd_gold_snapshot *gold, evd_uuid member) {
-    return gold != NULL && evd_uuid_equal(gold->published_by, member) && !evd_uuid_is_nil(gold->saved);
+    if (gold == NULL) return false;
+    return (evd_uuid_equal(gold->published_by, member) && !evd_uuid_is_nil(gold->saved)) ||
+           EVD_LIST_FIND(gold->checks, checker, member) != NULL;
 }
 
 void evd_withdrawal_apply(struct evd_study *study, const struct evd_profile *profile, evd_uuid member,

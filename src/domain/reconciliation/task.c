@@ -139,6 +139,17 @@ enum evd_task_state evd_task_state_of(const struct evd_study *study, evd_uuid fo
                                                                                   : EVD_TASK_WAITING;
 }
 
+bool evd_task_needs_check(const struct evd_study *study, evd_uuid form) {
+    return sessions_of(study, form)->checking && !evd_task_find(study, form)->is_checked &&
+           evd_task_state_of(study, form) == EVD_TASK_RECONCILED && is_ready(study, form) &&
+           !evd_task_awaits_additions(study, form);
+}
+
+bool evd_task_is_offered_to(const struct evd_study *study, evd_uuid form, evd_uuid person) {
+    return evd_task_state_of(study, form) == EVD_TASK_OPEN ||
+           (evd_task_needs_check(study, form) && evd_task_reviewer(study, form, person)->version_seq == 0);
+}
+
 bool evd_task_blocks_completion(const struct evd_study *study, evd_uuid form) {
     const struct evd_gold_task *task = evd_task_find(study, form);
     if (task->queries.count > 0 || task->review != NULL) return true;
@@ -270,7 +281,7 @@ struct evd_editor_claim *evd_editor_claim_new(evd_uuid person, int64_t now_ms, s
 struct evd_task_entry *evd_task_entry_of(const struct evd_study *study, evd_uuid form, struct evd_arena *arena) {
     const struct evd_gold_task *task = evd_task_find(study, form);
     const struct evd_form_summary *sessions = sessions_of(study, form);
-    bool is_open = evd_task_state_of(study, form) == EVD_TASK_OPEN;
+    bool is_open = evd_task_is_offered_to(study, form, evd_uuid_nil());
     if (study->removed != NULL || (!is_open && task->assignment == NULL && task->review == NULL)) return NULL;
     struct evd_task_entry *entry = EVD_NEW(arena, struct evd_task_entry);
     entry->base.id = evd_task_id(study->base.id, form);

@@ -39,6 +39,7 @@ static void add_form(struct evd_progress_entry *entry, const struct evd_study *s
     if (form->places > 0) fact->state = evd_name_of(form->ready ? EVD_COUNTED_DONE : EVD_COUNTED_STARTED);
     fact->is_reconciled = evd_task_state_of(study, form->form) == EVD_TASK_RECONCILED;
     fact->is_queried = task->queries.count > 0;
+    fact->needs_check = evd_task_needs_check(study, form->form);
     if (task->assignment != NULL) fact->assignee = task->assignment->assignee;
     if (successor != NULL)
         add_fact(entry, form->form, successor->reviewer, EVD_COUNTED_UNTOUCHED)->owes_additions = true;
@@ -119,8 +120,9 @@ static bool facts_equal(const struct evd_progress_fact *a, const struct evd_prog
     return a->state.value == b->state.value && evd_uuid_equal(a->scope, b->scope) &&
            evd_uuid_equal(a->reviewer, b->reviewer) && a->needs_vote == b->needs_vote &&
            a->is_adjudicator == b->is_adjudicator && a->is_reconciled == b->is_reconciled &&
-           a->is_queried == b->is_queried && a->owes_additions == b->owes_additions &&
-           evd_uuid_equal(a->assignee, b->assignee) && evd_uuid_equal(a->requested, b->requested);
+           a->is_queried == b->is_queried && a->needs_check == b->needs_check &&
+           a->owes_additions == b->owes_additions && evd_uuid_equal(a->assignee, b->assignee) &&
+           evd_uuid_equal(a->requested, b->requested);
 }
 
 bool evd_progress_entries_equal(const struct evd_progress_entry *a, const struct evd_progress_entry *b) {

@@ -41,6 +41,7 @@ static int by_reviewer(const void *a, const void *b) {
 static struct evd_form_summary *begin_entry(const struct evd_form *form, size_t capacity, struct evd_arena *arena) {
     struct evd_form_summary *entry = EVD_NEW(arena, struct evd_form_summary);
     entry->form = form->base.id;
+    entry->checking = form->checking;
     entry->evaluated_under = EVD_NEW(arena, struct evd_definition_vector);
     entry->evaluated_under->form_seq = form->published_seq;
     entry->evaluated_under->binding_seq = form->binding_seq;

@@ -108,6 +108,7 @@ static enum part task_part(const struct evd_waiting_study *study) {
     const struct evd_progress_fact *fact = study->form.fact;
     if (fact == NULL) return OUTSIDE;
     if (is_in(fact, EVD_COUNTED_DONE) && !fact->is_reconciled && !study->awaits_additions) return OPEN;
+    if (fact->needs_check) return OPEN;
     if (fact->is_queried) return UNSETTLED;
     if (!study->form.is_opened) return OUTSIDE;
     return fact->is_reconciled ? DONE : NOT_DUE;
@@ -186,7 +187,7 @@ static void add_form(const struct evd_waiting_study *study, evd_uuid person, str
     own->forms = is_below_target && has_slot && session == NULL && !is_requested && may_begin(study, person);
     own->comparisons = task_part(study) == OPEN &&
                        (evd_uuid_is_nil(fact->assignee) || evd_uuid_equal(fact->assignee, person)) &&
-                       (session == NULL || (form->consensus && study->incomplete_sessions == 0));
+                       (session == NULL || (form->consensus && study->incomplete_sessions == 0 && !fact->needs_check));
 }
 
 struct evd_own_totals evd_waiting_for(const struct evd_waiting_study *study, evd_uuid person) {

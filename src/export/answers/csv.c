@@ -2,6 +2,7 @@
  * Exports as tables: answers.csv, a row for the study and each element; series.csv, a row for each point.
  */
 #include "evidenced/domain/forms/marks.h"
+#include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/domain/references/retraction.h"
 #include "export/answers/export.h"
 
@@ -34,13 +35,27 @@ static void write_place(struct evd_sheet_writer *writer, const struct evd_export
 
 static void end_header(struct evd_sheet_writer *writer, const struct evd_export *export) {
     if (export->part->is_gold) evd_sheet_header(writer, "gold/state");
+    if (export->has_checks) evd_sheet_header(writer, "gold/checkedBy");
     if (export->part->has_metadata) evd_sheet_header(writer, "study/retracted");
     evd_sheet_end_row(writer);
+}
+
+static void write_checkers(struct evd_sheet_writer *writer, const struct evd_gold_snapshot *gold) {
+    struct evd_arena *arena = writer->csv.buffer->arena;
+    const struct evd_uuids checkers = evd_gold_checkers(gold, arena);
+    const struct evd_texts ids = {EVD_NEW_ARRAY(arena, struct evd_text, checkers.count), checkers.count};
+    for (size_t i = 0; i < checkers.count; i++) {
+        char *id = evd_arena_alloc(arena, EVD_UUID_TEXT_BYTES + 1);
+        evd_uuid_format(checkers.items[i], id);
+        ids.items[i] = evd_text_from(id);
+    }
+    evd_sheet_list(writer, ids);
 }
 
 static void end_row(struct evd_sheet_writer *writer, const struct evd_export *export,
                     const struct evd_export_entry *entry) {
     if (export->part->is_gold) evd_sheet_text(writer, evd_name_text(&evd_names_gold_state, entry->gold_state));
+    if (export->has_checks) write_checkers(writer, entry->gold);
     if (export->part->has_metadata)
         evd_sheet_text(writer, evd_study_is_retracted(entry->study) ? EVD_TEXT("true") : EVD_TEXT("false"));
     evd_sheet_end_row(writer);

@@ -1,4 +1,5 @@
 #include "evidenced/domain/forms/answer.h"
+#include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/revisions.h"
@@ -33,6 +34,7 @@ static struct evd_export *begin(struct evd_call *call, struct evd_export_stream 
     export->form_name = evd_text_copy(&stream->part_arena, form->name);
     export->published_seq = export->unread_seq = form->published_seq;
     export->part = &stream->part;
+    export->has_checks = stream->part.is_gold && evd_form_has_asked_checks(form, call->cut.stamp);
     export->sheet = &stream->sheet;
     if (stream->part.is_gold) {
         stream->part.gold = EVD_NEW(call->arena, struct evd_gold_counts);

@@ -16,7 +16,7 @@ bool evd_withdrawal_is_finished(const struct evd_form_session *session, const st
 /** Does the study hold work that the member did in another tool, and that an adoption would still make count? */
 bool evd_withdrawal_has_external_work(const struct evd_study *study, evd_uuid member);
 
-/** Did the member reconcile this gold (NULL is fine)? A bulk approval holds no judgement of theirs. */
+/** Did the member reconcile or check this gold (NULL is fine)? A bulk approval holds no judgement of theirs. */
 bool evd_withdrawal_retracts(const struct evd_gold_snapshot *gold, evd_uuid member);
 
 /**

@@ -72,6 +72,15 @@ bool evd_task_awaits_additions(const struct evd_study *study, evd_uuid form);
 
 enum evd_task_state evd_task_state_of(const struct evd_study *study, evd_uuid form);
 
+/**
+ * Does the form ask for checks that the study's settled final answers lack? The task is then offered like an open one,
+ * but only to those who did not extract the study, and it blocks no stage.
+ */
+bool evd_task_needs_check(const struct evd_study *study, evd_uuid form);
+
+/** Is the task work for this person: open, or in need of a check that she can make? Roles and claims are not read. */
+bool evd_task_is_offered_to(const struct evd_study *study, evd_uuid form, evd_uuid person);
+
 /** True for open queries, requested reviews and open tasks, except an untouched task with a single candidate. */
 bool evd_task_blocks_completion(const struct evd_study *study, evd_uuid form);
 

@@ -1,4 +1,4 @@
-/* Findings about final answers that are disputed, or due for another comparison. */
+/* Findings about final answers that are disputed, unchecked, or due for another comparison. */
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/list.h"
@@ -103,6 +103,15 @@ void evd_check_disputes(const struct evd_form_checks *results, const struct evd_
     if (study->gold == NULL) return;
     struct evd_arena *arena = results->checks->scratch;
     const struct evd_text why = why_outdated(study, false, arena);
+    if (results->form->asks_checks && !study->gold->is_checked)
+        evd_checklist_add(
+            results->checks->checklist,
+            (struct evd_checklist_case){
+                .kind = EVD_CHECKLIST_GOLD_UNCHECKED,
+                .form = results->form->id,
+                .study = study->labelled->id,
+                .facts = study->gold->base.id,
+                .detail = EVD_TEXT("Somebody who did not extract the study has yet to check its final answers.")});
     if (why.size_bytes > 0)
         note_doubt(results, study, EVD_CHECKLIST_GOLD_OUTDATED, study->differing, why,
                    why_outdated(study, true, arena));

@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/results/methods.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/records/list.h"
@@ -103,19 +104,27 @@ void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_s
     const struct evd_gold_snapshot *first = authors.settlement != NULL ? authors.settlement : gold;
     const bool is_settled_by_token = gold->with_token || first->with_token;
     form->with_token += authors.with_token || is_settled_by_token;
+    const struct evd_uuids checkers = evd_gold_checkers(gold, arena);
+    const bool is_checked_alone =
+        checkers.count > 0 && authors.ids.count == 1 && !authors.has_import && !authors.with_token;
+    form->checked += is_checked_alone;
+    form->also_checked += checkers.count > 0 && !is_checked_alone;
+    form->unchecked += form->results->asks_checks && !gold->is_checked;
     if (authors.has_import) {
         form->imported_and_revised += authors.revises_first_gold;
         *(authors.ids.count > 0 ? &form->imported_and_extracted : &form->imported) += 1;
         return;
     }
     if (authors.with_token) return;
-    add_work(&form->team, authors.ids, arena);
+    if (!is_checked_alone) add_work(&form->team, authors.ids, arena);
+    add_people(&form->team, authors.ids, arena);
+    add_people(&form->team, checkers, arena);
     add_people(&form->team, authors.successors, arena);
     form->moved_in += authors.has_moved_in;
     /* Nothing is known of how answers were given in another tool. */
     if (authors.has_moved_in) authors.worst_class = evd_exposure_worse(authors.worst_class, EVD_EXPOSURE_UNKNOWN);
     form->by_class[authors.worst_class] += authors.ids.count > 1;
-    if (is_settled_by_token) return;
+    if (is_settled_by_token || is_checked_alone) return;
     bool is_approved = evd_uuid_is_nil(first->saved);
     /* One reviewer has nobody to agree with. */
     bool is_own_revision = !is_approved && first->by_consensus && authors.ids.count == 1;

@@ -1,4 +1,5 @@
 /* The forms of a report: their definitions, and which studies each has something to say about. */
+#include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/bson.h"
@@ -42,6 +43,7 @@ static struct evd_outcome read_form(struct evd_call *call, const struct evd_repo
     if (head == NULL && (deleted == NULL || deleted->base.stamp <= request->stamp))
         return evd_outcome_of(EVD_NOT_FOUND);
     form->name = evd_text_copy(request->arena, head != NULL ? head->name : deleted->name);
+    form->asks_checks = evd_form_asks_checks_at(head, request->stamp);
     evd_dataset_init(&form->dataset, request->arena);
     enum evd_outcome_code code = EVD_OK;
     for (int64_t seq = head != NULL ? head->published_seq : deleted->form_seq; seq > 0 && code == EVD_OK; seq--) {

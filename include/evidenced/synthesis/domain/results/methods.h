@@ -45,7 +45,10 @@ struct evd_methods_form {
     int64_t moved_in;             /* among the team's: some answers came from another tool */
     int64_t with_token;           /* a program sent an extraction or the final answers */
     int64_t approved, by_reconciler, by_consensus, unfinished;
-    int64_t revised; /* later, by one of the reviewers; also counted by how they were first settled */
+    int64_t checked;      /* extracted by one reviewer, and checked by another; not among the team's `studies` */
+    int64_t also_checked; /* checked, and counted as imported, as extracted by several, or as sent by a program */
+    int64_t unchecked;    /* although the form asks for checks */
+    int64_t revised;      /* later, by one of the reviewers; also counted by how they were first settled */
     int64_t by_class[EVD_END_OF_exposure_class]; /* studies with several reviewers, by the worst class among them */
     int64_t newest_seq;
     struct evd_late_items *late_items; /* by version, up to that; only those that have studies have labels */

@@ -37,7 +37,11 @@ static void add_settling(const struct evd_methods_form *form, struct evd_builder
 
 /* Answers that were moved in are the named reviewers' work, but those reviewers did not use the form. */
 static void add_extractors(const struct evd_methods_form *form, struct evd_builder *builder) {
-    evd_methods_add_team("Data were extracted", &form->team, builder);
+    evd_prose_counted(builder,
+                      "One reviewer extracted the data, and another checked every answer and corrected any errors",
+                      form->checked, "");
+    evd_methods_add_team(form->checked > 0 ? "For other studies, data were extracted" : "Data were extracted",
+                         &form->team, builder);
     if (form->moved_in == 0) return;
     evd_builder_gap(builder, EVD_PLACE_AUTHORS,
                     "For %s, answers were recorded in another tool and loaded from a file. "
@@ -67,6 +71,12 @@ static void add_extraction(const struct evd_methods_form *form, struct evd_build
                           "It is not recorded whether a reviewer had seen a colleague's answers",
                           form->by_class[EVD_EXPOSURE_UNKNOWN], "Say whether they had.");
     add_settling(form, builder);
+    evd_prose_counted(builder,
+                      form->checked > 0 ? "Among the other studies, a further person checked every final answer"
+                                        : "A person who had not extracted the study checked every final answer",
+                      form->also_checked, "");
+    evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Some studies have final answers that nobody has checked yet",
+                          form->unchecked, "Have them checked, or stop asking for checks.");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "A program sent answers with a personal token", form->with_token,
                           EVD_METHODS_TOKEN_QUESTION);
     evd_methods_add_late_items(form, builder);
