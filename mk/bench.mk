@@ -192,7 +192,7 @@ bench-readings: $(CLIENT)/compiled $(PROGRAMS)
 bench-dump: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
 	@EVIDENCED_BIN=$(abspath $(O)) $(if $(filter mongodb,$(STORE)),$(ON_MONGODB)) $(NODE) $(CLIENT)/dump_bench.js 200 2000
 
-.PHONY: bench-locks bench-form bench-grid bench-screening bench-start
+.PHONY: bench-locks bench-checking bench-form bench-grid bench-screening bench-start
 
 # bench-locks: locks over HTTP beside Redis and etcd, then on three daemons; adds to the results of make bench
 bench-locks: $(CLIENT)/compiled $(PROGRAMS) mongodb-tool
@@ -212,6 +212,8 @@ bench-grid: SIZE = $(GRID_RESULTS)
 bench-screening: SIZE = $(SCREENING_VOTES) $(BUILD)/bench
 # Requests in sequence until the Overview has its data, at this many milliseconds of latency.
 bench-start: SIZE = 100 $(BUILD)/bench
-bench-form bench-grid bench-screening bench-start: bench-%: console $(PROGRAMS)
+# From confirming a line until the next marked line is drawn, after this many milliseconds of reading. Needs EVIDENCED_TEST_DATA.
+bench-checking: SIZE = 1500
+bench-checking bench-form bench-grid bench-screening bench-start: bench-%: console $(PROGRAMS)
 	@$(ESBUILD) --platform=node --packages=external --outdir=$(BUILD)/$@ tests/console/$*_bench.ts
 	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) $(BUILD)/$@/$*_bench.js $(SIZE)

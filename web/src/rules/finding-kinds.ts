@@ -234,6 +234,7 @@ export const KINDS: Record<string, Kind> = {
   additions: { label: 'Additions are not answered', fix: inStage('Add what is new', 'additions', 'extraction') },
   goldOutdated: { label: 'The final answers need another look', fix: inComparison('Open the comparison') },
   goldQueried: { label: 'A final answer is queried', fix: page('Open the queries', 'inbox') },
+  goldUnchecked: { label: 'The final answers are not checked', fix: page('Check them', 'comparisons') },
   analysis: { label: 'The analysis needs a look', fix: inAnalysis('Open the analysis'), causes: UNPOOLED },
   ungroupedStatements: { label: 'Statements are not grouped', fix: inSynthesis('Group the statements') },
   leftOut: { label: 'A result is left out', fix: inComparison('Correct the answers'), causes: LEFT_OUT },

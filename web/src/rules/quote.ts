@@ -6,8 +6,12 @@ import type { Passage } from './passage';
 export type Quote = Schemas['QuoteInput'];
 type Rectangle = Schemas['Rectangle'];
 export type ShownFigure = { figure: Chart; author?: string };
-/** The viewer draws the figures' marks, and only scrolls to the rectangles. */
-export type ShownPassage = Passage & { figures?: ShownFigure[] };
+export type ShownPassage = Passage & {
+  /** The viewer draws the figures' marks, and only scrolls to the rectangles. */
+  figures?: ShownFigure[];
+  /** The height in the window to which its first line is scrolled. */
+  level?: () => number | undefined;
+};
 
 // The server's limits.
 export const MAX_QUOTES = 10;

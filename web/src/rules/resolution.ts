@@ -160,6 +160,12 @@ export function separate(resolution: Resolution, row: Row, candidate: string): R
   return { ...resolution, unpaired: [...(resolution.unpaired ?? []), { instance, candidate }] };
 }
 
+/** Each chosen copy has its arm's n. */
+export const withCopiesAsShown = <R extends Resolution>(resolution: R, tree: FormTree): R => ({
+  ...resolution,
+  answers: resolution.answers.map((answer) => ({ ...answer, ...(isCopy(answer) && followArm(tree, answer)) })),
+});
+
 /** What to publish: everything that the choices have made inapplicable is withdrawn, and chosen copies are as shown. */
 export function withoutHidden(rows: Row[], resolution: Resolution, tree: FormTree): Resolution {
   const hidden = rows.filter((row) => !tree.asks(row)).map(({ question, path }) => ({ question, path }));
@@ -167,9 +173,7 @@ export function withoutHidden(rows: Row[], resolution: Resolution, tree: FormTre
   const hiddenKeys = new Set(hidden.map(keyOf));
   return {
     ...resolution,
-    answers: resolution.answers
-      .filter(asked)
-      .map((answer) => ({ ...answer, ...(isCopy(answer) && followArm(tree, answer)) })),
+    answers: withCopiesAsShown(resolution, tree).answers.filter(asked),
     // A withdrawal under a removed outcome has no row. It stays, in case the outcome is listed again.
     withdrawn: [...(resolution.withdrawn?.filter((place) => !hiddenKeys.has(keyOf(place))) ?? []), ...hidden],
     confirmed: [...(resolution.confirmed?.filter(asked) ?? []), ...hidden],

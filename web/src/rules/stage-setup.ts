@@ -1,13 +1,13 @@
 // A stage's settings as one card shows them, and what the card proposes before the first vote. Pure.
 import type { Schemas } from '@evidenced/client';
-import type { TeamSize } from './team-size';
+import type { StageTeam } from './team-size';
 
 type Stage = Schemas['StageView'];
 
 export type Setup = {
   name: string;
   /** Null for a rule that is none of the three. */
-  size: TeamSize | null;
+  size: StageTeam | null;
   /** Whether saving opens no further study, a random batch, or all. */
   opens: 'none' | 'batch' | 'all';
   batchSize: string;
@@ -27,7 +27,7 @@ export type Setup = {
 const MANY_RECORDS = 500;
 const PILOT_SIZE = 50;
 
-export const setupOf = (stage: Stage, size: TeamSize | null, capacity?: Schemas['Capacity']): Setup => ({
+export const setupOf = (stage: Stage, size: StageTeam | null, capacity?: Schemas['Capacity']): Setup => ({
   name: stage.name,
   size,
   opens: 'none',
@@ -42,7 +42,7 @@ export const setupOf = (stage: Stage, size: TeamSize | null, capacity?: Schemas[
   importedSuffices: Boolean(capacity?.importedSuffices),
 });
 
-export function proposedSetup(records: number, size: TeamSize | null): Partial<Setup> {
+export function proposedSetup(records: number, size: StageTeam | null): Partial<Setup> {
   const [isLarge, isTeam] = [records >= MANY_RECORDS, size !== 'solo'];
   return { secondVotesFirst: isTeam, ...(isLarge && { isRanked: true, opens: isTeam ? 'batch' : 'none' }) };
 }

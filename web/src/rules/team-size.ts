@@ -19,30 +19,49 @@ export const TEAM_SIZES: Record<TeamSize, { label: string; about: string; review
   },
 };
 
+/** A stage that only extracts has one more choice. */
+export type StageTeam = TeamSize | 'checked';
+
+export const STAGE_TEAMS: Record<StageTeam, { reviewers: number; consensus: boolean }> = {
+  ...TEAM_SIZES,
+  checked: { reviewers: 1, consensus: false },
+};
+
 export const TEAM_LABELS = { solo: TEAM_SIZES.solo.label, pair: TEAM_SIZES.pair.label, team: TEAM_SIZES.team.label };
+export const EXTRACTION_LABELS = {
+  solo: TEAM_LABELS.solo,
+  checked: 'One extracts, another checks',
+  pair: TEAM_LABELS.pair,
+  team: TEAM_LABELS.team,
+};
+
+/** What a new stage or form takes over from this team. Checking is chosen for each form, so twice stays the default. */
+export const inheritedSize = (team?: StageTeam | null): TeamSize => (team === 'checked' ? 'team' : (team ?? 'team'));
 
 /** One sentence on who does a stage's work. `reviewers` are their names. */
-export function whoReviews(size: TeamSize | null, reviewers: string[], screens: boolean): string {
+export function whoReviews(size: StageTeam | null, reviewers: string[], screens: boolean): string {
   if (!size) return 'This stage follows another rule now.';
   if (size === 'solo') return screens ? 'One vote decides each record.' : 'One person extracts each study.';
+  if (size === 'checked')
+    return 'One person extracts each study. A Resolver who did not extract it checks every answer against the paper.';
   const work = screens ? 'vote on every record' : 'extract every study';
   if (reviewers.length === 2) return `${reviewers.join(' and ')} both ${work}, independently.`;
   return `Two people ${work}, independently.${reviewers.length < 2 ? ' A second reviewer has yet to join.' : ''}`;
 }
 
-export type SizedStage = { id: string; name: string; size: TeamSize | null };
+export type SizedStage = { id: string; name: string; size: StageTeam | null };
 
 /**
  * The later stages that take the size `to` with the first: those that had its size `from`. None drops to one person,
  * because a team may screen abstracts alone and still want two for the rest.
  */
-export const stagesThatFollow = (later: SizedStage[], from: TeamSize | null, to: TeamSize | null): SizedStage[] =>
-  from && to && to !== from && to !== 'solo' ? later.filter(({ size }) => size === from) : [];
+export const stagesThatFollow = (later: SizedStage[], from: StageTeam | null, to: StageTeam | null): SizedStage[] =>
+  from && to && to !== from && STAGE_TEAMS[to].reviewers > 1 ? later.filter(({ size }) => size === from) : [];
 
 const namesOf = (stages: SizedStage[]) => new Intl.ListFormat('en-GB').format(stages.map(({ name }) => `“${name}”`));
 
 /** What choosing `size` for the first stage means for the `later` ones. Empty if they all have it already. */
-export function aboutLaterStages(later: SizedStage[], following: SizedStage[], size: TeamSize | null): string {
+export function aboutLaterStages(later: SizedStage[], following: SizedStage[], size: StageTeam | null): string {
   const isOther = (stage: SizedStage) => stage.size && size && (stage.size === 'solo') !== (size === 'solo');
   const staying = later.filter((stage) => !following.includes(stage) && isOther(stage));
   const theirs = size === 'solo' ? 'two people' : 'one person';
@@ -54,9 +73,9 @@ export function aboutLaterStages(later: SizedStage[], following: SizedStage[], s
     .join(' ');
 }
 
-/** Undefined for a rule that is none of the three, such as a majority of five. */
-export function teamSizeOf(reviewers: number | undefined, consensus = false): TeamSize | undefined {
-  if (reviewers === 1) return 'solo';
+/** Undefined for a rule that is none of these, such as a majority of five. */
+export function teamSizeOf(reviewers: number | undefined, consensus = false, checking = false): StageTeam | undefined {
+  if (reviewers === 1) return checking ? 'checked' : 'solo';
   if (reviewers === 2) return consensus ? 'pair' : 'team';
   return undefined;
 }
@@ -74,11 +93,11 @@ export const maySettle = ({ roles }: Schemas['MemberView']): boolean =>
 
 export const PARTNER_ROLES: Schemas['Role'][] = ['reviewer', 'reconciler'];
 
-/** The roles to offer the next person: Reconciler too, while a pair lacks its partner or a team's only reconciler reviews. */
-export function rolesToInvite(sizes: (TeamSize | undefined)[], members: Schemas['MemberView'][]): Schemas['Role'][] {
+/** The roles to offer the next person: Reconciler too, for checking, for a pair's partner, or if a team's only reconciler reviews. */
+export function rolesToInvite(sizes: (StageTeam | undefined)[], members: Schemas['MemberView'][]): Schemas['Role'][] {
   const reviewers = members.filter(({ roles }) => roles.includes('reviewer'));
   const reconcilers = members.filter(maySettle);
   const lacksPartner = sizes.includes('pair') && reviewers.length < 2;
   const lacksReconciler = sizes.includes('team') && reconcilers.length === 1 && reviewers.includes(reconcilers[0]!);
-  return lacksPartner || lacksReconciler ? PARTNER_ROLES : ['reviewer'];
+  return sizes.includes('checked') || lacksPartner || lacksReconciler ? PARTNER_ROLES : ['reviewer'];
 }

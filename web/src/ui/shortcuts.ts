@@ -98,6 +98,9 @@ function onKey(event: KeyboardEvent): void {
 addEventListener('keydown', onKey, true);
 for (const type of ['pointerdown', 'hashchange', 'pagehide']) addEventListener(type, () => keystrokes.end(), true);
 
+/** The keys so far count, and the next one is not taken for typing. */
+export const endKeyRun = (): void => keystrokes.end();
+
 /** Single keys, in lower case. They do nothing while the user types, in a field or not, or while a dialog is open. */
 export function useShortcuts(commands: Commands, options?: Options): void {
   const binding = useRef({ commands, ...options });

@@ -19,7 +19,7 @@ export function DisputesNote({ form, rows, onApproved }: Props) {
   const { link, stages, hasRole, archived } = useProject();
   const [approval, setApproval] = useState<Schemas['ApprovalCounts']>();
   const studies = [...new Map(rows.filter(({ disputed }) => disputed).map(({ studyId, label }) => [studyId, label]))];
-  const { capacity, consensus } =
+  const { capacity, consensus, checking } =
     useGet('/forms/{form}', { form }, undefined, { enabled: studies.length > 0 }).value ?? {};
   const isSolo = capacity?.target === 1;
   const stage = stages.find(({ formId }) => formId === form);
@@ -52,7 +52,7 @@ export function DisputesNote({ form, rows, onApproved }: Props) {
               Compare {label}
             </a>
           ))}
-        {canSettle && (isSolo || capacity?.importedSuffices) && (hasRole('admin') || consensus) && (
+        {canSettle && !checking && (isSolo || capacity?.importedSuffices) && (hasRole('admin') || consensus) && (
           <ApproveButton form={form} isSolo={isSolo} kind="primary" onApproved={approved} />
         )}
         <a href={link('checks')}>See which answers</a>

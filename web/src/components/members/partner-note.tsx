@@ -49,11 +49,14 @@ export function PartnerNote() {
       </Note>
     );
   }
-  if (!partner || !sizes.includes('pair')) return null;
+  const work = sizes.includes('pair')
+    ? 'see or resolve conflicts'
+    : sizes.includes('checked') && 'check your extractions';
+  if (!partner || !work) return null;
   return (
     <Note>
       <span class="grow">
-        {name} cannot see or resolve conflicts yet. The Resolver role allows that, and opens the results and exports.
+        {name} cannot {work} yet. The Resolver role allows that, and opens the results and exports.
       </span>
       <Button onClick={addRole}>Add the role</Button>
     </Note>

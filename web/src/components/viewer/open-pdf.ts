@@ -10,7 +10,8 @@ export type OpenPdf = {
   figureSlot: HTMLElement;
   panelSlot: HTMLElement;
 };
-type State = { pdf?: OpenPdf; isReadingFigure?: boolean };
+/** `unreadable` is the SHA-256 of the chosen file, if that could not be opened. */
+type State = { pdf?: OpenPdf; unreadable?: string; isReadingFigure?: boolean };
 
 let state: State = {};
 const listeners = new Set<() => void>();
@@ -26,7 +27,7 @@ function subscribe(listener: () => void): () => void {
 }
 
 /** Also called whenever the view has changed. Another file ends the reading. */
-export const setOpenPdf = (pdf: OpenPdf | undefined): void =>
-  set({ pdf, isReadingFigure: state.isReadingFigure && pdf?.view === state.pdf?.view });
+export const setOpenPdf = (pdf: OpenPdf | undefined, unreadable?: string): void =>
+  set({ pdf, unreadable, isReadingFigure: state.isReadingFigure && pdf?.view === state.pdf?.view });
 export const setReadingFigure = (isReadingFigure: boolean): void => set({ ...state, isReadingFigure });
 export const useOpenPdf = (): State => useSyncExternalStore(subscribe, () => state);

@@ -68,6 +68,7 @@ export function PdfPane({ file, toolsSlot, matcher, passage, whenUnreadable, foo
         figureSlot: figureSlot.current!,
         panelSlot: panelSlot.current!,
       },
+      loading.error ? file.sha256 : undefined,
     ),
   );
   useLayoutEffect(() => () => setOpenPdf(undefined), []);

@@ -11,8 +11,10 @@ import {
   PDFFindController,
   PDFLinkService,
   PDFViewer,
+  RenderingStates,
   type PDFPageView,
 } from 'pdfjs-dist/legacy/web/pdf_viewer.mjs';
+import type { ShownPassage } from '../../rules/quote';
 import type { Matcher } from '../../ui/highlighted';
 import { selectNearText } from './near-text';
 import { PageText } from './page-text';
@@ -111,6 +113,19 @@ export class PdfView {
     return this.#pageView(page);
   }
 
+  /** Also true for a page that the file lacks, since nothing more will be drawn. */
+  isDrawn(page: number): boolean {
+    return (this.#pageView(page)?.renderingState ?? RenderingStates.FINISHED) === RenderingStates.FINISHED;
+  }
+
+  /** Draws a page that will be shown soon, unless another is being drawn. */
+  drawAhead(page: number): void {
+    const view = this.#pageView(page);
+    const pages = Array.from({ length: this.pageCount }, (_, at) => this.#pageView(at + 1));
+    if (view?.pdfPage && pages.every((each) => each?.renderingState !== RenderingStates.RUNNING))
+      this.#viewer.renderingQueue?.renderView(view);
+  }
+
   zoom(steps: number): void {
     this.#viewer.updateScale({ steps });
   }
@@ -151,7 +166,7 @@ export class PdfView {
     this.prose = await (this.#readingProse ??= proseOf(this.#options.pdf));
   }
 
-  async show(passage: Passage): Promise<void> {
+  async show(passage: ShownPassage): Promise<void> {
     const { container, signal } = this.#options;
     // A page has the size and rotation of the first until it is loaded.
     await this.#viewer.pagesPromise;
@@ -160,7 +175,9 @@ export class PdfView {
     this.#setPassage('shown', passage);
     const mark = container.querySelector('.shown > *')?.getBoundingClientRect();
     const frame = container.getBoundingClientRect();
-    if (mark) container.scrollBy(mark.x - frame.x - frame.width / 8, mark.y - frame.y - frame.height / 3);
+    const level = passage.level?.();
+    const top = mark && level !== undefined ? level - mark.height / 2 : frame.y + frame.height / 3;
+    if (mark) container.scrollBy(mark.x - frame.x - frame.width / 8, mark.y - top);
     container.scrollIntoView({ block: 'nearest' });
   }
 

@@ -20,10 +20,11 @@ export function ComparePage({ stage, study }: { stage: Schemas['StageView']; stu
   useWindowEvent('pagehide', () => void claim.release());
   useWindowEvent('pageshow', ({ persisted }) => void (persisted && page.reload()));
   const [{ analysis, finding }] = useQueryState();
+  const isCheck = page.value?.comparison.itemsToCheck && !page.value.comparison.ownCandidate;
   const heading =
-    analysis || finding
+    analysis || (finding && !isCheck)
       ? { title: 'Correct the final answers', lead: 'Change what is wrong, then finalise to update the results.' }
-      : { title: 'Compare extractions' };
+      : { title: isCheck ? 'Check the answers' : 'Compare extractions' };
   if (isBlinded(page.error))
     return (
       <Page {...heading}>

@@ -14,6 +14,7 @@ import { answerErrors, Questions, SubmitError } from '../../components/answers/q
 import { SaveStatus } from '../../components/answers/save-status';
 import { CellTools } from '../../components/answers/table/cell-tools';
 import { useAdditions } from '../../components/answers/use-additions';
+import { DiscussionButton } from '../../components/discussion/discussion-button';
 import { FigureReader } from '../../components/figures/figure-reader';
 import { Pane } from '../../components/viewer/pane';
 import { correctionsOf } from '../../rules/corrections';
@@ -27,6 +28,8 @@ import { useQueryState } from '../../ui/location';
 import { MoreMenu } from '../../ui/more-menu';
 import { AcceptedQueries } from './accepted-queries';
 import { AgreedFold } from './agreed-fold';
+import { CheckList } from './checking/check-list';
+import { useChecking } from './checking/use-checking';
 import { DifferenceTable } from './difference-table';
 import { TASK } from './editor-claim';
 import { FindingNote } from './finding-note';
@@ -34,6 +37,7 @@ import { LatestMessage } from './latest-message';
 import type { OpenedComparison } from './open-comparison';
 import { QuoteMarks } from './quote-marks';
 import { RequestReview, type ReviewRequest } from './request-review';
+import type { Choices } from './resolution-draft';
 import { SwapNotes } from './swap-notes';
 import { useComparison } from './use-comparison';
 import { useCorrection } from './use-correction';
@@ -49,7 +53,7 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
   const {
       autosave,
       overtaken,
-      comparison: { rows, task, refusedAutosave },
+      comparison: { rows, task, refusedAutosave, itemsToCheck, ownCandidate },
     } = opened,
     { resolution } = autosave;
   autosave.onChange = useRedraw();
@@ -63,11 +67,16 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
   });
   const { form, differences } = view;
   const { tree } = form;
-  const settling = useSettling(view);
   // Finalise withdraws the answers that are no longer asked.
   const validate = () => opened.validator.validate(form.tree.inOrder());
   const [{ analysis, answer, finding }] = useQueryState();
   const isCorrection = Boolean(analysis ?? answer ?? finding);
+  const mayCheck = Boolean(itemsToCheck) && !ownCandidate;
+  const [wantsChecks, setWantsChecks] = useState(left.length === 0 && !(analysis ?? answer));
+  const showsChecks = mayCheck && wantsChecks && left.length === 0;
+  const checking = useChecking(opened, form, showsChecks, reopen);
+  const lacksChecks = Boolean(itemsToCheck) && checking.isDue;
+  const settling = useSettling(view, !showsChecks);
   const [isUnfolded, setUnfolded] = useState(isCorrection || left.length === 0 || Boolean(opened.additions));
   const [wasRefused, setRefused] = useState(false);
   const [isDiscarding, setDiscarding] = useState(false);
@@ -75,7 +84,9 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
   // The form shows what the server refused, and what was read from a table or a figure.
   const hasFill = form.cursor.canUndo && !settling.position.isTyping;
   useLayoutEffect(() => void (hasFill && setUnfolded(true)), [hasFill]);
-  useLayoutEffect(() => void (answerErrors(action.error).length > 0 && setUnfolded(true)), [action.error]);
+  useLayoutEffect(() => {
+    if (answerErrors(action.error).some(({ code }) => code !== 'unchecked')) showForm();
+  }, [action.error]);
   // A sole reviewer's correction is no difference, but Finalise would take it.
   const replaced = useMemo(
     () =>
@@ -96,6 +107,19 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
   const outdated =
     !autosave.claimHeld ||
     [action.error, autosave.error].some((error) => problemOf(error, 'StaleBase') || problemOf(error, 'TaskHeld'));
+
+  function showForm() {
+    checking.leaveCorrection();
+    setWantsChecks(false);
+    setUnfolded(true);
+  }
+
+  /** The final answers are checked, so the differences come first. */
+  function showChecks() {
+    setRefused(left.length > 0);
+    if (left.length > 0) settling.moveTo({});
+    else setWantsChecks(true);
+  }
 
   /** The server lines the instances up again, since the pairs may have changed. */
   async function replace(next: Resolution) {
@@ -122,27 +146,33 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
     return tracked('Discard your changes', discard, { refresh: false }).finally(() => setDiscarding(false));
   }
 
-  async function publish() {
+  async function publish(leaveUnchecked = false) {
     setRefused(left.length > 0);
     if (left.length > 0) return settling.moveTo({});
     if (!(await confirmGaps(form.tree, 'Finalise'))) return;
     const unchosen = openKeys(rows, autosave.resolution);
     const disputed = rows.filter((row) => unchosen.has(keyOf(row)));
     if (!(await confirmUndecided(form.tree, disputed))) return;
-    await reasons.explain(withoutHidden(rows, autosave.resolution, tree), send);
+    await reasons.explain(withoutHidden(rows, autosave.resolution, tree), (explained) =>
+      send(explained, leaveUnchecked),
+    );
   }
 
-  async function send(explained: Explained) {
+  async function send({ resolution: choices, reason }: Explained, leaveUnchecked: boolean) {
     const label = 'Finalise the answers';
     await opened.claim.endWith(async () => {
       await listedIfCutOff({ label, advice: 'Your choices are kept. Choose Finalise again.' }, () =>
         tracked(label, () => autosave.send(), { refresh: false }),
       );
-      const request = { ...autosave.task.bases, ...explained };
+      const { checked, ...final }: Choices = choices;
+      const checks = { ...(checked?.[0] && { checked }), ...(leaveUnchecked && { leaveUnchecked }) };
+      const request = { ...autosave.task.bases, resolution: final, reason, ...checks };
       await api.post(`${TASK}/complete`, opened.ids, request, { resumes: true, refresh: false });
     });
     if (back) return navigate(back.href);
     if (opened.claim.isClosed) return;
+    // The study is still on the list, so it could be the next one.
+    if (leaveUnchecked) return navigate(link('comparisons'));
     const next = await Reconciliation.next(api.client, { project: api.project, form: opened.ids.form });
     const study = next.outcome === 'Done' && next.receipt.task?.studyId;
     navigate(
@@ -165,10 +195,15 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
 
   return (
     <>
-      {isUnfolded && !only && <FormOutline form={form} validate={validate} comparison={comparison} />}
+      {isUnfolded && !only && !showsChecks && <FormOutline form={form} validate={validate} comparison={comparison} />}
       <Pane label="Form">
         <AcceptedQueries {...opened.ids} />
-        {note}
+        {!showsChecks && note}
+        {lacksChecks && !mayCheck && (
+          <Note>
+            You extracted this study, so a colleague has to check it. If nobody can, choose ⋯, then Finalise unchecked.
+          </Note>
+        )}
         {unsaved && (
           <Note>
             <span class="grow">An earlier draft of yours was set aside because the task changed elsewhere.</span>
@@ -190,10 +225,16 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
             )}
           </Note>
         )}
-        <SwapNotes view={view} />
-        <DifferenceTable view={view} settling={settling} wasRefused={wasRefused} />
-        <AgreedFold differences={differences} isOpen={isUnfolded} onToggle={() => setUnfolded(!isUnfolded)} />
-        {isUnfolded && (
+        {showsChecks ? (
+          <CheckList opened={opened} checking={checking} form={form} isBusy={action.busy} />
+        ) : (
+          <>
+            <SwapNotes view={view} />
+            <DifferenceTable view={view} settling={settling} wasRefused={wasRefused} />
+            <AgreedFold differences={differences} isOpen={isUnfolded} onToggle={() => setUnfolded(!isUnfolded)} />
+          </>
+        )}
+        {isUnfolded && !showsChecks && (
           <Questions
             form={form}
             error={action.error}
@@ -211,10 +252,10 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
             onClose={() => setAsksReview(false)}
           />
         )}
-        <QuoteMarks differences={differences} settling={settling} waits={isCorrection} />
+        {!showsChecks && <QuoteMarks differences={differences} settling={settling} waits={isCorrection} />}
       </Pane>
       <FormToolbar>
-        <LatestMessage study={opened.ids.study} stage={stage} />
+        {!showsChecks && <LatestMessage study={opened.ids.study} stage={stage} />}
         {finding && <FindingNote id={finding} />}
         {reasons.dialog}
         {!action.busy && <CellTools form={form} />}
@@ -236,6 +277,12 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
         <span class="status" role="status">
           {isDiscarding ? <Badge>Discarding…</Badge> : <SaveStatus state={autosave.state} />}
         </span>
+        {showsChecks && (
+          <div class="checks-discussion">
+            <DiscussionButton study={opened.ids.study} stage={stage} />
+            <kbd aria-hidden>D</kbd>
+          </div>
+        )}
         {resolution.unpaired?.[0] && (
           <Button
             action={action}
@@ -247,6 +294,20 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
         )}
         <div class="row tight">
           <MoreMenu of="this comparison">
+            {showsChecks && (
+              <button type="button" onClick={showForm}>
+                Open the whole form
+              </button>
+            )}
+            {lacksChecks && (
+              <Button
+                action={action}
+                confirm="Finalise without a full check? The answers then count, and the methods say that nobody has checked them."
+                onClick={() => publish(true)}
+              >
+                Finalise unchecked
+              </Button>
+            )}
             <button type="button" onClick={() => setAsksReview(true)}>
               Ask for another review
             </button>
@@ -263,9 +324,15 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
           <Button action={action} onClick={() => release()}>
             {back && !autosave.hasChanges ? back.label : 'Leave for later'}
           </Button>
-          <Button action={action} kind="primary" onClick={publish}>
-            Finalise
-          </Button>
+          {mayCheck && lacksChecks && !showsChecks ? (
+            <Button action={action} kind="primary" onClick={showChecks}>
+              Check the answers
+            </Button>
+          ) : (
+            <Button action={action} kind="primary" disabled={lacksChecks} onClick={() => publish()}>
+              Finalise
+            </Button>
+          )}
         </div>
       </FormToolbar>
     </>

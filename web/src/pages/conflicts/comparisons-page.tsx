@@ -15,11 +15,11 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
   const { api, link, hasRole } = useProject();
   const [approval, setApproval] = useState<Schemas['ApprovalCounts']>();
   const [{ finalised }] = useQueryState();
-  const { capacity, consensus } = useGet('/forms/{form}', { form }).value ?? {};
+  const { capacity, consensus, checking } = useGet('/forms/{form}', { form }).value ?? {};
   const solo = capacity?.target === 1;
   const empty = (
     <>
-      No extractions are waiting to be compared.
+      No extractions are waiting to be {checking ? 'checked' : 'compared'}.
       {(finalised || Boolean(approval?.approved)) && (
         <a class="button primary to-results" href={link('analyses')}>
           See the results
@@ -30,9 +30,13 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
   return (
     <Card
       title={stage.name}
-      actions={(hasRole('admin') || consensus) && <ApproveButton form={form} isSolo={solo} onApproved={setApproval} />}
+      actions={
+        capacity &&
+        !checking &&
+        (hasRole('admin') || consensus) && <ApproveButton form={form} isSolo={solo} onApproved={setApproval} />
+      }
     >
-      {hasRole('admin') && !solo && <FormConsensus form={form} />}
+      {hasRole('admin') && (!solo || checking) && <FormConsensus form={form} />}
       {approval && (
         <Note tone="good">
           Finalised {count(approval.approved, 'study', 'studies')}; {approval.differing} with differences,{' '}
@@ -46,9 +50,10 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
           <>
             <span class="grow">{titleOf(task)}</span>
             {task.reviewRequested && <Badge tone="warn">Review requested</Badge>}
+            {task.needsCheck && <Badge>Finalised, not checked</Badge>}
             <Assignment task={task} />
             <a class="button" href={link('reconcile', stage.id, task.studyId)}>
-              Compare
+              {task.needsCheck || (checking && solo) ? 'Check' : 'Compare'}
             </a>
           </>
         )}

@@ -11,7 +11,7 @@ import type { Settling } from './use-settling';
 type Props = { view: Reconciling; settling: Settling; wasRefused: boolean };
 
 /** The rows move with each choice, so the second click of a double click would land on another button. */
-function ignoreSecondClick(event: MouseEvent): void {
+export function ignoreSecondClick(event: MouseEvent): void {
   if (event.detail > 1 && (event.target as Element).closest('button')) event.stopPropagation();
 }
 

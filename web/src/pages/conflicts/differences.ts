@@ -42,7 +42,7 @@ function editOf(row: Row, candidate: string): Edit {
 type People = { own?: string; isOwnImported?: boolean; names?: Schemas['CandidateName'][]; order?: string[] };
 
 /** Two numbers that a paper prints together, and what stands between and after them. */
-const PRINTED_PAIRS: [Question['measures'], Question['measures'], string, string][] = [
+export const PRINTED_PAIRS: [Question['measures'], Question['measures'], string, string][] = [
   ['events', 'participants', ' of ', ''],
   ['mean', 'sd', ' (', ')'],
   ['mean', 'se', ' (', ')'],

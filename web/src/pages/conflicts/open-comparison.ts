@@ -15,16 +15,20 @@ async function read(api: ProjectApi, ids: { study: string; form: string }) {
   const comparison = await api.get(TASK, ids);
   const { draft, saved, draftBaseVersion = null, task, inputEtag } = comparison;
   const draftIsCurrent = draftBaseVersion === task.versionId;
+  const resolution = (draftIsCurrent && draft) || saved || { answers: [] };
+  // What she confirmed before she extracted the study herself no longer counts.
+  const checked = comparison.ownCandidate ? undefined : comparison.draftChecked;
+  const stored = { ...resolution, ...(checked && { checked }) };
   const autosave = new ResolutionDraft({
     task: new Reconciliation(api.client, api.project, comparison),
-    stored: (draftIsCurrent && draft) || saved || { answers: [] },
+    stored,
     isDraft: draftIsCurrent && Boolean(draft),
     inputEtag,
     store: api.client.personalStore,
     name: storedName(ids),
     timers: api.client.wire.timers,
   });
-  return { comparison, autosave, overtaken: draftIsCurrent ? undefined : draft };
+  return { comparison, autosave, stored, overtaken: draftIsCurrent ? undefined : draft };
 }
 
 /** `additions`: what the form has gained since the final answers, if a publication asked for that, and what a load left open in them. */

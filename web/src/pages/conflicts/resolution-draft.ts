@@ -9,16 +9,21 @@ import {
 } from '@evidenced/client';
 import { bodyOf } from '../../api/project-api';
 import { BrowserCopy } from '../../api/browser-copy';
-import { fingerprint, type Resolution } from '../../rules/resolution';
+import { fingerprint as fingerprintOf, type Resolution } from '../../rules/resolution';
 
 const RETRY_MS = 5000;
 
+/** `checked` are the digests that the user has confirmed. They are sent beside the resolution, which colleagues can read. */
+export type Choices = Resolution & { checked?: string[] };
+
+const fingerprint = (choices: Choices): string => fingerprintOf(choices) + (choices.checked ?? []).join();
+
 /** `bases` are the fingerprints of what the server may have: the last confirmed write, and one that was under way. */
-type Unsent = { resolution: Resolution; inputEtag: string; bases: string[]; editedAt?: number };
+type Unsent = { resolution: Choices; inputEtag: string; bases: string[]; editedAt?: number };
 
 type Options = {
   task: Reconciliation;
-  stored: Resolution;
+  stored: Choices;
   /** `stored` is the reconciler's draft, not what was last published. */
   isDraft?: boolean;
   inputEtag: string;
@@ -49,9 +54,9 @@ export function discardUnsentResolution(store: TextStore, ids: TaskIds): void {
 
 export class ResolutionDraft {
   readonly task: Reconciliation;
-  resolution: Resolution;
+  resolution: Choices;
   /** Unsent choices from a closed tab, which no longer fit the task. */
-  setAside: Resolution | null;
+  setAside: Choices | null;
   error: unknown = null;
   claimHeld = true;
   /** Since the last Finalise, here or in the server's draft. */
@@ -59,14 +64,14 @@ export class ResolutionDraft {
   onChange = (): void => undefined;
   readonly #inputEtag: string;
   readonly #unsent: BrowserCopy<Unsent>;
-  readonly #setAside: BrowserCopy<Resolution>;
+  readonly #setAside: BrowserCopy<Choices>;
   readonly #autosave: Autosave;
   readonly #timers: Timers;
   #editedAt?: number;
-  #stored: Resolution;
-  #unconfirmed: Resolution | null = null;
+  #stored: Choices;
+  #unconfirmed: Choices | null = null;
   /** The server refused it, so only an edit or a flush sends again. */
-  #refused: Resolution | null = null;
+  #refused: Choices | null = null;
 
   constructor({ task, stored, isDraft = false, inputEtag, store, name, timers }: Options) {
     this.task = task;
@@ -119,7 +124,7 @@ export class ResolutionDraft {
     this.#setAside.remove();
   }
 
-  set(resolution: Resolution): void {
+  set(resolution: Choices): void {
     this.resolution = resolution;
     this.hasChanges = true;
     this.#editedAt = this.#timers.wall();
@@ -182,7 +187,8 @@ export class ResolutionDraft {
       // A write whose response was lost must be repeated unchanged, or the next one would look stale.
       const sent = (this.#unconfirmed ??= this.resolution);
       this.#storeInBrowser();
-      const fate = await this.task.autosave(sent, { patienceMs: RETRY_MS });
+      const { checked, ...resolution } = sent;
+      const fate = await this.task.autosave(resolution, { patienceMs: RETRY_MS, checked });
       const isRefused = fate.kind === 'refused' && !fate.problem.retryable;
       if (isRefused) this.#refused = sent;
       if (isRefused || fate.kind === 'success') this.#unconfirmed = null;

@@ -13,13 +13,13 @@ import { CorrectionDialog } from './correction-dialog';
 type Opened = {
   ids: { study: string; form: string };
   questions: Question[];
-  comparison: { rows: Row[]; task: { goldId: string | null } };
+  comparison: { rows: Row[]; task: { goldId: string | null }; itemsToCheck?: unknown };
 };
 export type Explained = { resolution: Resolution; reason?: string };
 type Send = (explained: Explained) => Promise<void>;
 type Asking = { corrections: Correction[]; copies: ResultCopy[]; resolution: Resolution; send: Send };
 
-export function useReason({ ids, questions, comparison: { rows, task } }: Opened, action: Action) {
+export function useReason({ ids, questions, comparison: { rows, task, itemsToCheck } }: Opened, action: Action) {
   const { api } = useProject();
   const [asking, setAsking] = useState<Asking>();
   // A refused Finalise must not cost the reason.
@@ -42,10 +42,11 @@ export function useReason({ ids, questions, comparison: { rows, task } }: Opened
     const tree = new FormTree(questions, finalAnswersWithCopies(questions, rows, resolution));
     const corrections = correctionsOf(tree, rows, published);
     if (corrections.length === 0) return send({ resolution });
-    last.current ||= published?.queries[0]?.message ?? '';
+    last.current ||= published?.queries[0]?.message ?? (itemsToCheck ? 'Checked against the paper' : '');
     setAsking({
       corrections,
-      copies: copiesOf(tree, corrections),
+      // A checker has confirmed the other results as they are.
+      copies: itemsToCheck ? [] : copiesOf(tree, corrections),
       resolution: withoutStaleQuotes(resolution, corrections),
       send,
     });

@@ -28,7 +28,8 @@ function isInView({ id }: Difference): boolean {
   );
 }
 
-export function useSettling(view: Reconciling) {
+/** `hasKeys` is false while the page does not show the differences. */
+export function useSettling(view: Reconciling, hasKeys: boolean) {
   const { differences, list, action } = view;
   const [position, moveTo] = useState<Position>({});
   const current = (!position.isPast && list.find(({ id }) => id === position.id)) || nextOpen(list, position.id);
@@ -78,15 +79,19 @@ export function useSettling(view: Reconciling) {
         ? onceSeen(current, (hold) => settle(current, candidate, hold))
         : undefined,
     ]);
+  const bound = (commands: Parameters<typeof useShortcuts>[0]) => (hasKeys ? commands : {});
   const guard = { isBusy: action.busy, standsAlone: true };
   // A pairing goes to the server, so it cannot be reverted.
-  useShortcuts(Object.fromEntries(takers), { ...guard, kind: current?.kind === 'pairing' ? 'deferred' : 'instant' });
-  useShortcuts({ w: reworded[0] && onceSeen(reworded[0], keepWording) }, { ...guard, kind: 'instant' });
+  useShortcuts(bound(Object.fromEntries(takers)), {
+    ...guard,
+    kind: current?.kind === 'pairing' ? 'deferred' : 'instant',
+  });
+  useShortcuts(bound({ w: reworded[0] && onceSeen(reworded[0], keepWording) }), { ...guard, kind: 'instant' });
   // Deferred, or the field would take the rest of a word such as "other".
-  useShortcuts({ o: current && canType(current) ? () => typeAnother(current) : undefined }, guard);
-  useShortcuts({ n: () => pass(current) }, { kind: 'instant' });
+  useShortcuts(bound({ o: current && canType(current) ? () => typeAnother(current) : undefined }), guard);
+  useShortcuts(bound({ n: () => pass(current) }), { kind: 'instant' });
   useWindowEvent('keydown', (event) => {
-    if (!event.altKey || event.code !== 'KeyN' || event.ctrlKey || event.metaKey) return;
+    if (!hasKeys || !event.altKey || event.code !== 'KeyN' || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     pass(current);
   });

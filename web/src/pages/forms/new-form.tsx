@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { readTeamSize } from '../../components/stages/stage-team';
-import { TEAM_SIZES } from '../../rules/team-size';
+import { inheritedSize, TEAM_SIZES } from '../../rules/team-size';
 import { useTemplates } from '../../api/templates';
 import { withIds, type QuestionInput } from '../../rules/templates';
 import type { ProjectApi } from '../../api/project-api';
@@ -44,7 +44,7 @@ export function NewForm() {
   const last = stages.at(-1);
   const team = useRead(
     ['new form team', last?.id],
-    async () => TEAM_SIZES[(last && (await readTeamSize(api, last))) ?? 'team'],
+    async () => TEAM_SIZES[inheritedSize(last && (await readTeamSize(api, last)))],
   );
 
   async function create(data: FormData) {

@@ -4,7 +4,7 @@ import { useProject } from '../../api/context';
 import { MemberOptions, nameOf, useMembers } from '../../components/members/members';
 import { count, dateTime } from '../../rules/format';
 import { openBatches, type Setup } from '../../rules/stage-setup';
-import { TEAM_SIZES } from '../../rules/team-size';
+import { STAGE_TEAMS } from '../../rules/team-size';
 import { Choice, Field } from '../../ui/controls';
 import { StudySourceField } from './study-source-field';
 import type { Editing } from './use-setup';
@@ -27,7 +27,7 @@ export function MoreSettings({ editing: { stored, setup, changes, edit } }: { ed
     </Field>
   );
   if (stage.status === 'Completed') return name;
-  const target = changes.size ? TEAM_SIZES[changes.size].reviewers : capacity?.target;
+  const target = changes.size ? STAGE_TEAMS[changes.size].reviewers : capacity?.target;
   return (
     <>
       {stage.profileId && (

@@ -7,7 +7,7 @@ import { useRead, useAll } from '../../api/query';
 import { readTeamSize } from '../../components/stages/stage-team';
 import { lastScreening } from '../../components/study/filters';
 import { StudySourceField } from './study-source-field';
-import { agreementOf, type TeamSize } from '../../rules/team-size';
+import { agreementOf, inheritedSize, type TeamSize } from '../../rules/team-size';
 import { TeamSizePicker } from '../../components/stages/team-size-picker';
 
 export function NewStagePage() {
@@ -20,7 +20,7 @@ export function NewStagePage() {
   const usual = useRead(['team size', stages[0]?.id], () => readTeamSize(api, stages[0]!), {
     enabled: stages.length > 0,
   });
-  const size = chosen ?? usual.value ?? 'team';
+  const size = chosen ?? inheritedSize(usual.value);
 
   async function create(data: FormData) {
     const name = textOf(data, 'name');

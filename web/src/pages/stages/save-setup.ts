@@ -42,7 +42,7 @@ async function saveSettings({ api, base, changes }: Saving) {
 }
 
 const saveTeam = ({ api, base, setup, following }: Saving) =>
-  resizeTeam(api, [base.stage.id, ...following], setup.size!);
+  resizeTeam(api, [base.stage.id, ...following], setup.size!, base.setup.size);
 
 async function saveCapacity({ api, base: { stage }, changes: { cap, importedSuffices } }: Saving) {
   const { capacity } = await api.get('/forms/{form}', { form: stage.formId! });

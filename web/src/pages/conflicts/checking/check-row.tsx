@@ -1,0 +1,43 @@
+// A line that is not the current one.
+import type { FormTree } from '../../../rules/tree';
+import { Icon } from '../../../ui/icon';
+import { blankText, extractedText, lineText } from './line-text';
+import type { Line } from './lines';
+import type { Checking } from './use-checking';
+
+type Props = { line: Line; checking: Checking; extracted?: FormTree };
+
+/** Without what all rows of the outcome share, such as its only time point. */
+function shortContext({ kind, context, item }: Line, lines: Line[]): string[] {
+  const rows = kind === 'row' ? lines.filter((other) => other.item === item) : [];
+  return context.filter((name) => rows.length < 2 || !rows.every((other) => other.context.includes(name)));
+}
+
+export function CheckRow({ line, checking, extracted }: Props) {
+  const isDone = checking.isDone(line);
+  const text = lineText(line);
+  const before = extracted && extractedText(line, extracted);
+  return (
+    <button
+      type="button"
+      class={`check ${isDone ? 'done' : ''}`}
+      disabled={checking.isTyping || checking.isWaiting}
+      onClick={() => checking.show(line)}
+    >
+      <span class="subject">
+        {line.label} <small>{shortContext(line, checking.lines).join(' · ')}</small>
+      </span>
+      <span class="given">
+        {before && <s>{before}</s>}{' '}
+        {text === undefined ? <i class="blank">{blankText(line)}</i> : before === undefined ? text : <b>{text}</b>}
+      </span>
+      {isDone ? (
+        <span class="verdict">
+          <Icon name={before === undefined ? 'check' : 'edit'} /> {before === undefined ? 'Confirmed' : 'Corrected'}
+        </span>
+      ) : (
+        line.quotes[0] && <small>page {line.quotes[0].page}</small>
+      )}
+    </button>
+  );
+}
