@@ -305,16 +305,25 @@ START_TEST(late_answers_are_independent_only_if_nobody_could_read_them) {
 }
 END_TEST
 
-START_TEST(final_answers_stand_and_the_to_do_lists_end_all_work) {
+static void run_standing(bool has_checks) {
     uint64_t succeeded = 0;
     const struct seeds seeds = chosen_seeds();
     for (unsigned seed = seeds.first; seed <= seeds.last; seed++) {
         struct chain chain;
         open_house(&chain, seed);
-        succeeded |= standing_run(&chain);
+        succeeded |= standing_run(&chain, has_checks);
         delete_and_close(&chain);
     }
-    if (seeds.last - seeds.first + 1 >= MANY_SEEDS) standing_expect_every_step(succeeded);
+    if (seeds.last - seeds.first + 1 >= MANY_SEEDS) standing_expect_every_step(succeeded, has_checks);
+}
+
+START_TEST(final_answers_stand_and_the_to_do_lists_end_all_work) {
+    run_standing(false);
+}
+END_TEST
+
+START_TEST(only_what_another_person_confirmed_is_checked_and_the_to_do_lists_end) {
+    run_standing(true);
 }
 END_TEST
 
@@ -337,4 +346,5 @@ EVD_TEST_MAIN("chain", a_link_outlives_a_publication_a_completed_stage_and_a_res
               every_mark_and_the_methods_follow_what_members_could_read,
               late_answers_are_independent_only_if_nobody_could_read_them,
               final_answers_stand_and_the_to_do_lists_end_all_work,
+              only_what_another_person_confirmed_is_checked_and_the_to_do_lists_end,
               an_arm_leaves_a_total_only_when_its_removal_is_finalised)

@@ -10,9 +10,9 @@ enum { STEPS = 70, MOST_TODO_STEPS = 80 };
 static const struct action {
     const char *name;
     bool (*run)(struct standing *model, struct target at);
-    unsigned weight;
+    unsigned weights[2]; /* without checks, and with them */
 } actions[] = {
-#define STANDING_STEP(name, weight) {#name, standing_##name, weight},
+#define STANDING_STEP(name, weight, weight_with_checks) {#name, standing_##name, {weight, weight_with_checks}},
 #include "standing_steps.def"
 #undef STANDING_STEP
 };
@@ -52,19 +52,21 @@ void standing_end_step(struct standing *model, struct target at) {
     for (unsigned study = 0; study < TRIALS; study++)
         print_trial(model, &model->trials[study]);
     standing_check(model);
+    if (model->checking.is_run) standing_check_checks(model);
     chain->step++;
     evd_test_clock_advance(&chain->house.clock, 1);
 }
 
 static size_t take_step(struct standing *model) {
     struct chain *chain = model->chain;
+    const bool has_checks = model->checking.is_run;
     unsigned total = 0;
     for (size_t i = 0; i < EVD_COUNT_OF(actions); i++)
-        total += actions[i].weight;
+        total += actions[i].weights[has_checks];
     for (;;) {
         const struct action *action = actions;
-        for (unsigned left = below(chain, total); left >= action->weight; action++)
-            left -= action->weight;
+        for (unsigned left = below(chain, total); left >= action->weights[has_checks]; action++)
+            left -= action->weights[has_checks];
         const struct target at = chain_begin_step(chain, action->name, EXTRACTION, EXTRACTION);
         if (!action->run(model, at)) continue;
         standing_end_step(model, at);
@@ -136,6 +138,7 @@ static bool begin_form(struct standing *model, struct target *at, json_t *todo) 
 static bool compare(struct standing *model, struct target *at, json_t *todo) {
     (void)todo;
     if (below(model->chain, 2) == 0) return standing_approve(model, *at);
+    if (model->checking.is_run) return standing_check_from_list(model, at);
     return select_first(model->chain, &evd_command_list_tasks, at) && standing_reconcile(model, *at);
 }
 
@@ -194,6 +197,7 @@ static void expect_nothing_open(struct standing *model) {
         const struct trial *trial = &model->trials[study];
         if ((chain->linked >> study & 1) != 0) continue;
         if (trial->state != FINAL || trial->query.state != NO_QUERY || trial->requested != NOBODY ||
+            (model->checking.is_asked && !trial->is_checked) ||
             (standing_disputes(model, trial) | standing_owed_by_anybody(model, trial)) != 0)
             CHAIN_EXPECT(chain, false, "study %u has open work, which is on no list: %s", study,
                          json_dumps(read_overview(chain, ADMIN), 0));
@@ -217,17 +221,20 @@ void standing_finish(struct standing *model) {
     imports_expect_sound(&(struct imports){.house = &chain->house});
 }
 
-uint64_t standing_run(struct chain *chain) {
+uint64_t standing_run(struct chain *chain, bool has_checks) {
     struct standing model;
     uint64_t succeeded = 0;
-    standing_set_up(&model, chain, chain->seed % 3 == 0 ? 1 : 2);
+    standing_set_up(&model, chain, (chain->seed % 3 == 0) != has_checks ? 1 : 2);
+    if (has_checks) standing_set_up_checks(&model);
     while (chain->step < STEPS)
         succeeded |= UINT64_C(1) << take_step(&model);
+    model.checking.is_finishing = true;
     standing_finish(&model);
     return succeeded;
 }
 
-void standing_expect_every_step(uint64_t succeeded) {
+void standing_expect_every_step(uint64_t succeeded, bool has_checks) {
     for (size_t i = 0; i < EVD_COUNT_OF(actions); i++)
-        ck_assert_msg((succeeded >> i & 1) != 0, "%s never succeeded", actions[i].name);
+        ck_assert_msg((succeeded >> i & 1) != 0 || actions[i].weights[has_checks] == 0, "%s never succeeded",
+                      actions[i].name);
 }

@@ -12,6 +12,7 @@
 enum { FUNDING, FIRST_NUMBER, FIRST_OUTCOME = FIRST_NUMBER + 4, ITEMS = FIRST_OUTCOME + 4 };
 enum { TRIALS = 3, PEOPLE = 7, NOBODY = ADMIN, OPTIONS = 4, MAX_LOADS = 4 };
 enum { BLANK, PLACEBO_EVENTS = 50 };
+enum { CHECKED_ITEMS = ITEMS + 4 }; /* see standing_checks.c */
 
 /* Bit i stands for item i. */
 typedef unsigned item_set;
@@ -41,6 +42,13 @@ struct reviewer {
     bool is_compared_withdrawn;
 };
 
+/* Somebody confirmed this value of an item. */
+struct check {
+    bool exists;
+    unsigned who;
+    int value;
+};
+
 struct trial {
     struct answers paper; /* what a careful reviewer finds */
     struct reviewer reviewers[PEOPLE];
@@ -50,6 +58,8 @@ struct trial {
     item_set settled; /* those with a final answer or a final blank */
     item_set chosen;  /* by a reconciler, since the last retraction */
     bool is_retracted;
+    struct check checks[CHECKED_ITEMS];
+    bool is_checked;
     evd_uuid gold;
     struct {
         enum { NO_QUERY, OPEN, ACCEPTED } state;
@@ -65,6 +75,15 @@ struct slip {
     int value;
 };
 
+struct checking {
+    bool is_run; /* false in the scenario without checks */
+    bool is_asked, was_asked;
+    bool is_finishing; /* the team does its to-do lists, and confirms everything */
+    /* Of the Finalise that is under way. */
+    struct check confirmed[CHECKED_ITEMS];
+    bool leaves_unchecked;
+};
+
 struct standing {
     struct chain *chain;
     unsigned published;
@@ -76,6 +95,8 @@ struct standing {
     evd_uuid stages[1 + MAX_LOADS]; /* the first, and one for each load */
     unsigned stage_count;
     struct slip slip;
+    unsigned reconciler; /* of the next comparison */
+    struct checking checking;
     struct {
         unsigned item; /* 0: there is no analysis yet */
         int events[TRIALS];
@@ -131,6 +152,7 @@ item_set standing_unsettled(const struct standing *model, const struct trial *tr
 void standing_note_version(struct standing *model, struct trial *trial, unsigned who, struct extract version,
                            bool completes);
 void standing_note_withdrawal(struct trial *trial, unsigned who);
+void standing_note_retraction(struct trial *trial);
 void standing_note_leaving(struct standing *model, unsigned who, unsigned successor);
 
 /** New final answers were made from the present candidates. */
@@ -166,7 +188,7 @@ char *standing_file(struct standing *model, struct answers answers, bool has_arm
 
 /* Steps. False: refused, or not applicable. */
 
-#define STANDING_STEP(name, weight) bool standing_##name(struct standing *model, struct target at);
+#define STANDING_STEP(name, weight, weight_with_checks) bool standing_##name(struct standing *model, struct target at);
 #include "standing_steps.def"
 #undef STANDING_STEP
 
@@ -188,9 +210,32 @@ void standing_set_up(struct standing *model, struct chain *chain, unsigned targe
 void standing_finish(struct standing *model);
 
 /** Run one seed on an empty house. Returns a bit for each kind of step that succeeded. */
-uint64_t standing_run(struct chain *chain);
+uint64_t standing_run(struct chain *chain, bool has_checks);
 
-void standing_expect_every_step(uint64_t succeeded);
+void standing_expect_every_step(uint64_t succeeded, bool has_checks);
+
+/* Checks. */
+
+void standing_set_up_checks(struct standing *model);
+
+/* What a reconciler finalises, and the items for which that takes a choice. */
+struct choices {
+    struct answers wanted;
+    item_set chosen;
+};
+
+/** The reconciler confirms all items or some, and adds that to the request of her Finalise. */
+void standing_confirm(struct standing *model, struct target at, const json_t *comparison, struct choices choices,
+                      json_t *request);
+
+/** After standing_note_final: the new gold must have exactly the checks that the model expects. */
+void standing_note_checks(struct standing *model, struct trial *trial, const json_t *gold);
+
+/** Compare the exports, the findings, the methods and the stage's blockers with the model's checks. */
+void standing_check_checks(struct standing *model);
+
+/** The person finalises the first listed study that is work for her. False if there is none. */
+bool standing_check_from_list(struct standing *model, struct target *at);
 
 /** The scenario in which the arms change instead. Runs one seed on an empty house. */
 void standing_run_arms(struct chain *chain);

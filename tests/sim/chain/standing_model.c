@@ -190,6 +190,15 @@ void standing_note_withdrawal(struct trial *trial, unsigned who) {
     if (trial->requested == who) trial->requested = NOBODY;
 }
 
+void standing_note_retraction(struct trial *trial) {
+    trial->state = NO_FINAL;
+    trial->is_retracted = true;
+    trial->chosen = 0;
+    if (trial->requested_after == 0) trial->requested = NOBODY;
+    trial->query.state = NO_QUERY;
+    memset(trial->checks, 0, sizeof trial->checks);
+}
+
 /* Are fewer than the target left for the additions? */
 static bool lacks_reviewers(const struct standing *model, const struct trial *trial) {
     unsigned count = 0;

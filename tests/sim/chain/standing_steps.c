@@ -269,8 +269,9 @@ static void expect_final(struct standing *model, struct target at, struct answer
                      at.study, final.values[item], value);
     }
     trial->gold = imports_id(&(struct reply){.body = gold}, "goldId");
-    json_decref(gold);
     standing_note_final(model, trial, final, settled & asked);
+    if (model->checking.is_run) standing_note_checks(model, trial, gold);
+    json_decref(gold);
 }
 
 static bool is_task_listed(struct chain *chain, unsigned study) {
@@ -283,8 +284,8 @@ bool standing_reconcile(struct standing *model, struct target at) {
     struct chain *chain = model->chain;
     struct trial *trial = trial_of(model, at);
     const bool is_correction = trial->state != NO_FINAL && !is_task_listed(chain, at.study);
-    if (!chain_try(chain, &evd_command_start_task, ADMIN, NULL)) return false;
-    json_t *comparison = json_incref(chain_must(chain, &evd_command_get_comparison, ADMIN, NULL));
+    if (!chain_try(chain, &evd_command_start_task, model->reconciler, NULL)) return false;
+    json_t *comparison = json_incref(chain_must(chain, &evd_command_get_comparison, model->reconciler, NULL));
     const json_t *task = json_object_get(comparison, "task");
     const unsigned version = (unsigned)json_integer_value(json_object_get(comparison, "formVersion"));
     const item_set asked = standing_items(model, version);
@@ -306,8 +307,9 @@ bool standing_reconcile(struct standing *model, struct target at) {
                   json_object_get(task, "versionId"), "reason", is_correction ? "Read again" : NULL, "resolution",
                   standing_resolution(model, json_object_get(comparison, "rows"), wanted, chosen));
     json_object_set(json_object_get(request, "resolution"), "inputEtag", json_object_get(comparison, "inputEtag"));
+    if (model->checking.is_asked) standing_confirm(model, at, comparison, (struct choices){wanted, chosen}, request);
     json_decref(comparison);
-    expect_success(chain, send_json(chain, &evd_command_complete_reconciliation, ADMIN, request));
+    expect_success(chain, send_json(chain, &evd_command_complete_reconciliation, model->reconciler, request));
     expect_final(model, at, wanted, settled);
     trial->chosen = chosen;
     if (!is_correction && trial->requested_after == 0) trial->requested = NOBODY;
@@ -364,7 +366,7 @@ static void note_approval(struct standing *model, struct target at) {
     const bool is_plain = (open | owed | standing_unsettled(model, trial) | orphaned_choices(model, trial)) == 0 &&
                           trial->query.state == NO_QUERY && trial->requested == NOBODY && !trial->is_retracted &&
                           settled == (settled | standing_items(model, model->published));
-    CHAIN_EXPECT(chain, !is_plain || !is_task_listed(chain, at.study),
+    CHAIN_EXPECT(chain, !is_plain || model->checking.is_asked || !is_task_listed(chain, at.study),
                  "study %u has no difference, and is not approved", at.study);
 }
 
@@ -381,11 +383,7 @@ bool standing_retract(struct standing *model, struct target at) {
     if (trial->state == NO_FINAL ||
         !chain_try(chain, &evd_command_retract_gold, ADMIN, json_of("{'baseGold':%s,'reason':'No'}", ID(trial->gold))))
         return false;
-    trial->state = NO_FINAL;
-    trial->is_retracted = true;
-    trial->chosen = 0;
-    if (trial->requested_after == 0) trial->requested = NOBODY;
-    trial->query.state = NO_QUERY;
+    standing_note_retraction(trial);
     return true;
 }
 
