@@ -144,7 +144,8 @@ static void add_comparisons(struct survey *survey, const struct evd_form_data *f
     }
     assert(arm != NULL);
     for (const struct evd_study_arm *other = study->arms; other < study->arms + study->arm_count; other++)
-        if (evd_study_arm_has_control(arm, other)) add_comparison(survey, form, study, result, other);
+        if (evd_study_arm_has_control(arm, other) || (arm->is_control && other == arm->sham))
+            add_comparison(survey, form, study, result, other);
 }
 
 /* Under the review's own names. */

@@ -36,6 +36,14 @@ static void set_shams_aside(const struct evd_placements *placed) {
     }
 }
 
+/* A control is compared with its sham where an analysis asks for the effect of the disease model. */
+static const struct evd_study_arm *named_comparator(const struct evd_placements *placed, size_t at) {
+    const struct evd_study_arm *arm = &placed->study->arms[at];
+    const bool faces_sham = arm->is_control && arm->sham != NULL &&
+                            evd_placements_are_opposite(&placed->arms[at], evd_placement_of(placed, arm->sham));
+    return faces_sham ? arm->sham : arm->control;
+}
+
 /*
  * One list of arms holds several experiments if they name different controls. A control and the arms that name it are
  * a stratum. A treatment that names no control joins the only stratum. A control that nobody names does not.
@@ -45,13 +53,15 @@ static void place_arms(const struct evd_placements *placed) {
     struct evd_placement *of = placed->arms;
     size_t count = placed->study->arm_count;
     for (size_t i = 0; i < count; i++)
-        of[i] = (struct evd_placement){.side = evd_arm_side(placed->rules, placed->study->id, &arms[i]),
-                                       .stratum = arms[i].control};
+        of[i] = (struct evd_placement){.side = evd_arm_side(placed->rules, placed->study->id, &arms[i])};
     set_shams_aside(placed);
+    for (size_t i = 0; i < count; i++)
+        of[i].stratum = named_comparator(placed, i);
     for (size_t i = 0; i < count; i++) {
-        if (arms[i].control == NULL) continue;
-        struct evd_placement *named = evd_placement_of(placed, arms[i].control);
-        if (named->stratum == NULL || evd_placements_are_opposite(&of[i], named)) named->stratum = arms[i].control;
+        const struct evd_study_arm *comparator = named_comparator(placed, i);
+        if (comparator == NULL) continue;
+        struct evd_placement *named = evd_placement_of(placed, comparator);
+        if (named->stratum == NULL || evd_placements_are_opposite(&of[i], named)) named->stratum = comparator;
     }
     for (size_t i = 0; i < count; i++)
         for (size_t j = 0; j < count; j++)
