@@ -169,4 +169,11 @@ static inline struct evd_text strip(struct evd_text text) {
     return text;
 }
 
+/** Remove and return the first item of a list that is joined by semicolons. */
+static inline struct evd_text take_listed(struct evd_text *list) {
+    const struct evd_text item = until(*list, ";");
+    *list = tail(*list, item.size_bytes + 1);
+    return strip(item);
+}
+
 #endif

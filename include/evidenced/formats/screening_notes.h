@@ -21,6 +21,12 @@ struct evd_screening_notes {
 /** The result borrows `text` and the arena. False if a list of votes or notes is malformed or too long. */
 bool evd_screening_notes_parse(struct evd_text text, struct evd_arena *arena, struct evd_screening_notes *notes);
 
+/**
+ * The votes in SyRF's two lists, which are joined by semicolons. `names` may be empty. The result borrows both. False
+ * if they differ in length or are too long.
+ */
+bool evd_screening_notes_split(struct evd_text names, struct evd_text decisions, struct evd_screening_notes *notes);
+
 /** Does the text hold votes from Rayyan or ASReview? */
 bool evd_screening_notes_have_votes(struct evd_text text);
 

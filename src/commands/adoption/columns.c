@@ -132,7 +132,7 @@ struct evd_load_columns evd_load_columns_of_tags(const struct evd_call *call) {
     for (size_t i = 0; i < mappings.count; i++)
         items[i] = evd_load_column_of(call, NULL, parse_mapping(mappings.texts[i]).name);
     items[mappings.count].name = EVD_TEXT("notes");
-    return (struct evd_load_columns){items, mappings.count + 1};
+    return (struct evd_load_columns){.items = items, .count = mappings.count + 1};
 }
 
 static void prefer(const struct evd_call *call, struct evd_load_columns columns, enum evd_load_target target,
@@ -159,6 +159,32 @@ void evd_load_columns_prefer_asreview(const struct evd_call *call, struct evd_lo
 
 bool evd_load_column_is_mapped(const struct evd_call *call, const struct evd_load_column *column) {
     return look_up(evd_call_argument(call, &evd_parameter_load_column), column->name).bytes != NULL;
+}
+
+static struct evd_load_column *column_named(struct evd_load_columns columns, const char *names) {
+    for (size_t i = 0; i < columns.count; i++)
+        if (evd_cell_is(columns.items[i].name, names)) return &columns.items[i];
+    return NULL;
+}
+
+/* The request's mappings come first. */
+static void read_as(const struct evd_call *call, struct evd_load_columns columns, struct evd_load_column *column,
+                    enum evd_load_target target) {
+    if (column != NULL && !evd_load_column_is_mapped(call, column) &&
+        (target == EVD_LOAD_EXTERNAL_ID || evd_load_column_find(columns, target, evd_uuid_nil()) == columns.count))
+        column->target = target;
+}
+
+void evd_load_columns_read_syrf(const struct evd_call *call, struct evd_load_columns *columns) {
+    struct evd_load_column *decisions = column_named(*columns, "ScreeningDecision;ScreeningDecisions");
+    columns->are_syrf_results =
+        column_named(*columns, "CohortId") != NULL && column_named(*columns, "GreaterIsWorse") != NULL;
+    if (decisions == NULL || column_named(*columns, "SystematicSearchId;ScreeningStatus") == NULL) return;
+    decisions->is_list = true;
+    read_as(call, *columns, decisions, EVD_LOAD_DECISION);
+    read_as(call, *columns, column_named(*columns, "StudyId"), EVD_LOAD_EXTERNAL_ID);
+    read_as(call, *columns, column_named(*columns, "InvestigatorName;InvestigatorNames"), EVD_LOAD_REVIEWER);
+    read_as(call, *columns, column_named(*columns, "InvestigatorId;InvestigatorIds"), EVD_LOAD_REVIEWER);
 }
 
 const char *evd_load_column_label(const struct evd_call *call, const struct evd_load_column *column) {

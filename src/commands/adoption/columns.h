@@ -24,11 +24,13 @@ struct evd_load_column {
     struct evd_text name, question;
     enum evd_load_target target;
     evd_uuid reviewer; /* nil: the row's */
+    bool is_list;      /* its decisions are joined by semicolons, in the order of the row's reviewers */
 };
 
 struct evd_load_columns {
     struct evd_load_column *items;
     size_t count;
+    bool are_syrf_results;
 };
 
 /** For parse: Malformed unless every `column`, `member` and `coding` parameter is well formed. */
@@ -49,6 +51,9 @@ struct evd_load_columns evd_load_columns_of_tags(const struct evd_call *call);
 
 /** ASReview exports its input's columns too. Its own label and user replace them, unless the request maps those. */
 void evd_load_columns_prefer_asreview(const struct evd_call *call, struct evd_load_columns columns);
+
+/** In an export from SyRF, StudyId is SyRF's own id, and the investigators are the reviewers of its decisions. */
+void evd_load_columns_read_syrf(const struct evd_call *call, struct evd_load_columns *columns);
 
 /** The decision that the request gives to every row; empty if none. */
 struct evd_text evd_load_whole_decision(const struct evd_call *call);

@@ -143,7 +143,7 @@ static void read_named_batch(struct evd_call *call, struct evd_load *load) {
         struct evd_study_row *given = EVD_NEW(arena, struct evd_study_row);
         if (loaded->study->reference_count > 0) *given = loaded->study->references[0];
         if (given->title.size_bytes == 0) given->title = loaded->study->label;
-        bytes += ROW_BYTES + given->title.size_bytes + given->authors.size_bytes;
+        bytes += ROW_BYTES + given->title.size_bytes + given->authors.size_bytes + given->abstract.size_bytes;
         file->batch.rows.items[file->batch.rows.count++] = (struct evd_import_row){
             .place = loaded->row, .title = evd_text_cut(given->title, TITLE_BYTES), .given = given};
     }
@@ -183,6 +183,7 @@ static struct evd_import_report *report_of(struct evd_call *call, const struct e
     const struct evd_imported_table *table = review->tables;
     report->format = review->format;
     report->encoding = review->encoding;
+    if (review->table_count == 0) return report;
     report->columns.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_import_column, table->column_count);
     for (; report->columns.count < table->column_count; report->columns.count++)
         report->columns.items[report->columns.count].column =

@@ -146,7 +146,8 @@ static bool has_answers_about_results(const struct evd_import_line *given) {
 
 bool evd_load_demands_results(const struct evd_load *load) {
     const struct evd_import_line *given = &load->results.given;
-    return given->recipes != NULL || has_answers_about_results(given) || evd_load_answer(load, "layout").size_bytes > 0;
+    return given->recipes != NULL || load->columns.are_syrf_results || has_answers_about_results(given) ||
+           evd_load_answer(load, "layout").size_bytes > 0;
 }
 
 bool evd_load_may_be_results(const struct evd_load *load) {
@@ -159,7 +160,8 @@ bool evd_load_may_be_results(const struct evd_load *load) {
     for (size_t i = 0; i < mappings.count; i++)
         if (memmem(mappings.texts[i].bytes, mappings.texts[i].size_bytes, "question:", strlen("question:")) != NULL)
             return false;
-    return takes_results(load->form) && (has_answers_about_results(&load->results.given) || !has_placed_results(load));
+    return takes_results(load->form) && (load->columns.are_syrf_results ||
+                                         has_answers_about_results(&load->results.given) || !has_placed_results(load));
 }
 
 /* An earlier choice wins. So the request's answers precede what follows from its options and from the form. */
@@ -353,7 +355,8 @@ struct evd_imported_review *evd_load_results_read(struct evd_load *load, const s
     struct evd_arena *arena = &load->call->parts.arenas[EVD_BULK_READER_ARENA];
     arena->cap_bytes = EVD_TABLE_READER_BYTES;
     struct evd_imported_review *review = EVD_NEW(arena, struct evd_imported_review);
-    if (!evd_result_sheets_read(file, arena, review, ret_refusal)) return NULL;
+    if (!(evd_syrf_detect(file, arena) ? evd_syrf_read : evd_result_sheets_read)(file, arena, review, ret_refusal))
+        return NULL;
     keep_given_choices(review, &load->results.given);
     if (load->form == NULL) return review;
     const struct evd_bias_form bias = evd_bias_form_of(load->form, arena);
@@ -431,8 +434,10 @@ bool evd_load_results_open_names(struct evd_load *load) {
 
 struct evd_study evd_loaded_study_cited(const struct evd_loaded_study *loaded, struct evd_arena *arena) {
     const struct evd_imported_study *given = loaded->study;
-    struct evd_study study = {.labels = {EVD_NEW(arena, struct evd_study_label), 1}};
-    study.labels.items[0] = (struct evd_study_label){.name = EVD_TEXT(EVD_LABEL_STUDY_NAME), .value = given->label};
+    const struct evd_study_label labels[] = {{.name = EVD_TEXT(EVD_LABEL_STUDY_NAME), .value = given->label},
+                                             {.name = EVD_TEXT(EVD_LABEL_EXTERNAL_ID), .value = given->external_id}};
+    struct evd_study study = {
+        .labels = {evd_arena_copy(arena, labels, sizeof labels), given->external_id.size_bytes > 0 ? 2 : 1}};
     if (given->reference_count > 0) evd_study_set_fields(&study, &given->references[0], EVD_FIELDS_ALL);
     study.year = given->year;
     return study;

@@ -120,6 +120,18 @@ static void parse_decision(const struct parser *parser, size_t at, struct evd_no
     EVD_LIST_PUT(parser->arena, patch->decisions, NULL, &decision);
 }
 
+/* SyRF's wide format has a study's votes in one cell, and their reviewers in another. */
+static void parse_listed_decisions(const struct parser *parser, size_t at) {
+    const size_t named = evd_load_column_find(parser->load->columns, EVD_LOAD_REVIEWER, evd_uuid_nil());
+    struct evd_screening_notes notes;
+    if (!evd_screening_notes_split(cell_at(parser, named), code_at(parser, at), &notes))
+        reject(parser, at, EVD_ERROR_NOT_A_DECISION)->message =
+            evd_text_print(parser->arena, "The row needs one reviewer for each of these decisions, and at most %d.",
+                           EVD_LIMIT_SUMMARY_MEMBERS);
+    for (size_t i = 0; i < notes.count && parser->row->problem == NULL; i++)
+        parse_decision(parser, at, notes.votes[i], EVD_TEXT(""));
+}
+
 /* Covidence exports each list as a file, and marks only the studies excluded at full text, by their reason. */
 static void parse_list_entry(const struct parser *parser) {
     struct evd_load *load = parser->load;
@@ -548,7 +560,8 @@ bool evd_load_read_row(struct evd_call *call, const struct evd_table_row *source
             evd_load_column_find(load->columns, column->target, column->reviewer) == at)
             parse_answers(&parser, at);
         if (cell_at(&parser, at).size_bytes == 0) continue;
-        if (column->target == EVD_LOAD_DECISION)
+        if (column->target == EVD_LOAD_DECISION && column->is_list) parse_listed_decisions(&parser, at);
+        if (column->target == EVD_LOAD_DECISION && !column->is_list)
             parse_decision(&parser, at, (struct evd_noted_vote){.decision = code_at(&parser, at)}, EVD_TEXT(""));
         if (column->target == EVD_LOAD_NOTES) parse_notes(&parser, at);
         if (column->target == EVD_LOAD_NOTES) parse_labels(&parser, at);

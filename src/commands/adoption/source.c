@@ -48,11 +48,12 @@ static struct evd_table_refusal nothing_found(const struct evd_load *load, enum 
 void evd_load_assign_columns(struct evd_load *load) {
     struct evd_call *call = load->call;
     const struct evd_table_header *header = evd_table_header(load->file.table);
-    load->columns =
-        (struct evd_load_columns){EVD_NEW_ARRAY(call->arena, struct evd_load_column, header->count), header->count};
+    load->columns = (struct evd_load_columns){
+        .items = EVD_NEW_ARRAY(call->arena, struct evd_load_column, header->count), .count = header->count};
     for (size_t i = 0; i < header->count; i++)
         load->columns.items[i] = evd_load_column_of(call, load->form, header->names[i]);
     evd_load_columns_prefer_asreview(call, load->columns);
+    evd_load_columns_read_syrf(call, &load->columns);
 }
 
 struct evd_table *evd_load_open_table_again(const struct evd_load *load) {

@@ -210,3 +210,12 @@ bool evd_screening_notes_parse(struct evd_text text, struct evd_arena *arena, st
     if (has_votes && !parse_rayyan_votes(text, notes)) return false;
     return !skip_past_last(&text, "USER-NOTES:") || parse_rayyan_notes(text, arena, notes);
 }
+
+bool evd_screening_notes_split(struct evd_text names, struct evd_text decisions, struct evd_screening_notes *notes) {
+    *notes = (struct evd_screening_notes){0};
+    if (names.size_bytes > 0 && count_char(names, ';') != count_char(decisions, ';')) return false;
+    while (decisions.size_bytes > 0 && notes->count < EVD_LIMIT_SUMMARY_MEMBERS)
+        notes->votes[notes->count++] =
+            (struct evd_noted_vote){.reviewer = take_listed(&names), .decision = take_listed(&decisions)};
+    return decisions.size_bytes == 0;
+}

@@ -28,6 +28,7 @@ const WORKBOOK = readFileSync('tests/fuzz/corpus/fuzz_references/xlsx').subarray
 export const REFERENCES: Samples = { ...folder('tests/fixtures/references'), 'studies.xlsx': WORKBOOK };
 export const REVIEWS: Samples = {
   ...folder('tests/fuzz/corpus/fuzz_result_sheets'),
+  ...folder('tests/fuzz/corpus/fuzz_syrf'),
   'zinc.rm5': ZINC,
   'package.zip': zip(folder('tests/fixtures/revman/package')),
   'cells.xlsx': readFileSync('tests/fixtures/formatted-cells.xlsx'),

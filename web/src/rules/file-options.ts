@@ -61,3 +61,13 @@ export function rayyanNames(text: string): string[] {
   const lists = text.match(/RAYYAN-INCLUSION: *\{[^}]*\}/g) ?? [];
   return [...new Set(lists.flatMap((list) => [...list.matchAll(/"([^"]+)"+ *=>/g)].map((match) => match[1]!)))];
 }
+
+/** The investigators in SyRF's export of screening: their names, or their ids if it is blinded. Its rows end with them. */
+export function syrfNames(text: string): string[] {
+  if (!/,InvestigatorIds?,.*ScreeningDecisions?,ScreeningStatus\s/.test(text.slice(0, 2000))) return [];
+  const rows = text.matchAll(
+    /,([\da-f;-]{36,999}),(?:("[^"]+"|[^\d,][^,\n]*),)?(?:\d[^,\n]*,)?(?:(?:In|Ex)cluded;?)+,\w+\r?$/gm,
+  );
+  const lists = [...rows].map(([, ids, names]) => names?.replaceAll('"', '') ?? ids!);
+  return [...new Set(lists.flatMap((list) => list.split(';').map((name) => name.trim())))];
+}

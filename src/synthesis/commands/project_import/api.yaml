@@ -4,6 +4,7 @@ operations:
     summary: Preview the import of a sheet of results or a RevMan file
     description: |
       Changes nothing. The body is a CSV, TSV or XLSX file, a RevMan 5 file or a RevMan data package, and its content shows which.
+      SyRF's quantitative export is known by its columns, and has questions but no tables or recipes.
       `Malformed` with the cause if it cannot be read, and `ValidationFailed` if it needs `encoding`. Needs the right to create projects. See `docs/api/importing.md#importing-a-review`.
     query: &query
       name: The project's name. By default the review's title, or else the file's name.
@@ -63,7 +64,7 @@ members:
 
 enums:
   reading_source: "`given`: a person answered. `assumed`: a doubt that nobody answered before the import. `read`: the file says so."
-  origin_kind: "`sheet`: CSV, TSV or XLSX. `revman5`: a RevMan 5 file. `revmanPackage`: a RevMan data package."
+  origin_kind: "`sheet`: CSV, TSV or XLSX, also from SyRF. `revman5`: a RevMan 5 file. `revmanPackage`: a RevMan data package."
   origin_status: How the imported file listed a study. `awaiting` means awaiting classification.
 
 types:

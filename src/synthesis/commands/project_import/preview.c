@@ -184,7 +184,8 @@ static const struct budget WHOLE_BUDGET = {.plots = 30, .rows = EVD_LIMIT_ANALYS
 static void add_plots(struct evd_call *call, struct evd_project_import_report *report,
                       const struct evd_imported_project *project, struct budget *left) {
     struct evd_arena *arena = evd_call_arena(call), *scratch = &call->parts.arenas[EVD_IMPORTED_SCRATCH_ARENA];
-    const bool sketches = call->media == EVD_MEDIA_IMPORT && project->review->kind == EVD_IMPORTED_SHEET;
+    const bool sketches = call->media == EVD_MEDIA_IMPORT && project->review->kind == EVD_IMPORTED_SHEET &&
+                          project->review->table_count > 0;
     const enum evd_outline_plot kind = sketches ? EVD_OUTLINE_SKETCH : EVD_OUTLINE_FOREST;
     report->plots.items = EVD_NEW_ARRAY(arena, struct evd_file_plot, project->plan.analyses.count);
     for (size_t i = 0; i < project->plan.analyses.count; i++) {

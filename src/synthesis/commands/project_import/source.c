@@ -93,8 +93,9 @@ static struct evd_outcome read_review(struct evd_call *call, const struct evd_re
     if (is_revman && file.recipes != NULL)
         return evd_misuse(EVD_TEXT("A RevMan file says itself what its numbers are. Send it without `recipes`."),
                           (struct evd_text){0});
-    const bool is_read = is_revman ? evd_revman_read(&file, arena, ret_review, &refusal)
-                                   : evd_result_sheets_read(&file, arena, ret_review, &refusal);
+    const bool is_read = is_revman                       ? evd_revman_read(&file, arena, ret_review, &refusal)
+                         : evd_syrf_detect(&file, arena) ? evd_syrf_read(&file, arena, ret_review, &refusal)
+                                                         : evd_result_sheets_read(&file, arena, ret_review, &refusal);
     if (!is_read && refusal.code == EVD_ERROR_INVALID_UTF8) return evd_file_refusal(call, &refusal);
     if (!is_read) return evd_table_refusal_malformed(&refusal, call->arena);
     evd_imported_scope_ask(ret_review, file.choices, file.choice_count, arena);

@@ -378,7 +378,7 @@ static void combine_subgroups(const struct evd_imported_project *project, struct
         }
 }
 
-/* Every result of the outcome gets a row, at whatever time but the baseline. */
+/* Every result of the outcome gets a row, at the review's pooled time, or else at any but the baseline. */
 static void correlate_rows(const struct evd_imported_review *review, struct evd_analysis_definition *definition,
                            struct evd_arena *arena) {
     struct evd_texts times = {EVD_NEW_ARRAY(arena, struct evd_text, EVD_LIMIT_ANALYSIS_NAMES), 0};
@@ -395,6 +395,7 @@ static void correlate_rows(const struct evd_imported_review *review, struct evd_
                 evd_term_of(result->time.size_bytes > 0 ? result->time : EVD_TEXT(EVD_IMPORTED_NO_TIME), arena);
             if (evd_uuid_map_add(&seen, time.key)) times.items[times.count++] = time.name;
         }
+    if (review->pooled_time.size_bytes > 0) times = only(review->pooled_time, arena);
     if (times.count > 0) definition->times = times;
     definition->experiments_apart = definition->three_level = true;
     definition->row_correlation = EVD_TEXT(EVD_IMPORTED_CORRELATION);
@@ -505,6 +506,7 @@ void evd_imported_analyses_plan(struct evd_imported_project *project, const stru
         }
         name_comparisons(&proposals, arena);
         order_as_in_file(review, &proposals);
+        if (review->comparison_count > 0) evd_imported_keep_comparisons(review, &proposals, arena);
     }
     if (review->analysis_count == 0) list_unanalysed(project, proposals.proposals.count > 0, arena);
     project->plan.sorting->version = 1;

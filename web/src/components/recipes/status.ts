@@ -16,7 +16,8 @@ export function statusOf({ report, results, choices, isCurrent, isReading, probl
       ? 'Say which columns make a result.'
       : (report.tables.length === 0 && report.obstacle) || 'The file cannot be imported.';
   const plotted = results.filter(({ lacksPlot }) => !lacksPlot);
-  const isWaiting = plotted.some((result) => !isConfirmed(choices, result));
+  // A file without tables has no Confirm.
+  const isWaiting = report.tables.length > 0 && plotted.some((result) => !isConfirmed(choices, result));
   if (!report.ready && !isWaiting) return `Answer ${count(doubts.length, 'more question')}.`;
   if (report.tables.length === 0 || plotted.length === 0) return 'Nothing is stored yet.';
   const confirmed = plotted.filter((result) => isConfirmed(choices, result));

@@ -7,7 +7,7 @@ import type { Encodings } from '../../components/import/use-encodings';
 import { useLoad } from '../../ui/hooks';
 import { Note } from '../../ui/layout';
 import { useRead } from '../../api/query';
-import { FIELD_NAMES, pairsOf, rayyanNames, readingOptions } from '../../rules/file-options';
+import { FIELD_NAMES, pairsOf, rayyanNames, readingOptions, syrfNames } from '../../rules/file-options';
 import { Mapping } from './mapping';
 import { MemberOptions, nameOf, useMembers } from '../../components/members/members';
 import { ReadingOptions, type useReading } from './reading-options';
@@ -24,6 +24,7 @@ const TOOLS = {
   Rayyan: 'Export as RIS or CSV, with the decisions included.',
   Covidence: 'Export each list, or the extracted data, as a file of its own, and load them one after another.',
   ASReview: 'Export the labelled records as CSV, Excel or RIS.',
+  SyRF: 'Export the screening or the quantitative data, with the bibliographic data and the investigators’ names.',
   'A spreadsheet':
     'One row per study or arm, with its title, DOI or author and year, and columns of decisions, answers or results.',
 };
@@ -72,8 +73,10 @@ function TargetOptions({ stage: { formId, profileId } }: { stage: Stage }) {
 }
 
 /** Only a help for the form. It fails for an encoding that the browser lacks, and the names are then typed. */
-const namesIn = async (file: File, encoding?: string) =>
-  rayyanNames(new TextDecoder(encoding).decode(await file.slice(0, MAX_FILE_BYTES).arrayBuffer()));
+async function namesIn(file: File, encoding?: string) {
+  const text = new TextDecoder(encoding).decode(await file.slice(0, MAX_FILE_BYTES).arrayBuffer());
+  return [...rayyanNames(text), ...syrfNames(text)];
+}
 
 type Props = {
   stage: Stage;
@@ -92,7 +95,10 @@ export function LoadFields({ stage, columns, table, encodings, onFileChosen }: P
   const [addsSimilar, setAddsSimilar] = useState(false);
   const size = useRead(['team size', stage.id], () => readTeamSize(api, stage));
   const isList = tool === 'Covidence' && Boolean(stage.profileId);
-  const hasNames = tool === 'Rayyan' || tool === 'A spreadsheet';
+  const hasNames = tool !== 'Covidence' && tool !== 'ASReview';
+  const namesEveryone = tool === 'Rayyan' || (tool === 'SyRF' && Boolean(stage.profileId));
+  // One extraction of each study is taken from SyRF, and becomes the work of one member.
+  const namesNobody = isList || (tool === 'SyRF' && !stage.profileId);
 
   function choose(file?: File) {
     columns.forget();
@@ -133,15 +139,15 @@ export function LoadFields({ stage, columns, table, encodings, onFileChosen }: P
           </select>
         </Field>
       )}
-      {tool !== 'Rayyan' && (
+      {!namesEveryone && (
         <Field label="Whose work is it?">
-          <select name="reviewer" required={isList}>
-            <option value="">{!isList ? 'The file says so' : 'Choose a member…'}</option>
+          <select name="reviewer" required={namesNobody}>
+            <option value="">{!namesNobody ? 'The file says so' : 'Choose a member…'}</option>
             <MemberOptions />
           </select>
         </Field>
       )}
-      {!isList && (
+      {!namesNobody && (
         <fieldset class="stack" onChange={readAgain}>
           <legend>Who is who in the file?</legend>
           <Mapping group="member" keys={names} another="A reviewer’s name, as the file spells it">

@@ -47,7 +47,7 @@ export function MoveInPage() {
   return (
     <Page
       title="Move in from another tool"
-      lead="Bring the decisions that you made in Rayyan, Covidence, ASReview or a spreadsheet, and carry on here."
+      lead="Bring the decisions that you made in Rayyan, Covidence, ASReview, SyRF or a spreadsheet, and carry on here."
     >
       <Card title="Which stage does the work belong to?">
         <p class="muted">

@@ -18,7 +18,7 @@ export function CreationForm({ me, preview, disabled, onCreate }: Props) {
   const canCreate = isCurrent && report!.ready && !disabled;
   const lack = canCreate ? lackOf(report!) : undefined;
   const isNext =
-    report!.kind !== 'sheet' ||
+    report!.tables.length === 0 ||
     (report!.ready && !lack && results.every((result) => result.lacksPlot || isConfirmed(choices, result)));
   async function create(event: SubmitEvent & { currentTarget: HTMLFormElement }) {
     event.preventDefault();

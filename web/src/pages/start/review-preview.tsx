@@ -6,7 +6,7 @@ import { Card, Totals } from '../../ui/layout';
 import { AnalysesCard } from './analyses-card';
 import { countsOf } from './report';
 
-/** How a RevMan file is read. It has no recipes. */
+/** How a RevMan file or SyRF's export is read. Neither has recipes. */
 export function ReviewPreview({ preview, disabled }: { preview: Preview<ImportReport>; disabled: boolean }) {
   const report = preview.report!;
   return (

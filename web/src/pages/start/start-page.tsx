@@ -147,7 +147,7 @@ export function StartPage(user: User) {
   return (
     <Page
       title="Start from your data"
-      lead="Turn a sheet of results (CSV or XLSX), a RevMan 5 file or a RevMan data package into a project with its forest plots. Nothing is stored until you confirm."
+      lead="Turn a sheet of results (CSV or XLSX), SyRF’s quantitative export, a RevMan 5 file or a RevMan data package into a project with its forest plots. Nothing is stored until you confirm."
     >
       {interruption}
       <Card>

@@ -1,5 +1,5 @@
 /*
- * A review as a file gave it: a team's sheet of results, a RevMan 5 file or a RevMan data package. Pure.
+ * A review as a file gave it: a team's sheet of results, SyRF's export, a RevMan 5 file or a RevMan data package. Pure.
  *
  * The readers fill this model, and the commands store it. Everything lives in the reader's arena or borrows from the
  * file. Lists keep the file's order and refer to one another by index. An empty text or an enum of 0 was not given.
@@ -121,7 +121,8 @@ struct evd_imported_judgement {
 };
 
 struct evd_imported_study {
-    struct evd_text label; /* "Lund 2020"; distinct within the review */
+    struct evd_text label;       /* "Lund 2020"; distinct within the review */
+    struct evd_text external_id; /* in the tool that wrote the file */
     int64_t year;
     enum evd_imported_status status;
     struct evd_text reason;           /* for its exclusion */
@@ -194,6 +195,12 @@ struct evd_imported_analysis {
     struct evd_imported_subgroup *subgroups;
     size_t subgroup_count;
     struct evd_imported_total published;
+};
+
+/* Two interventions that the file's design compares. */
+struct evd_imported_comparison {
+    struct evd_text intervention, comparator;
+    struct evd_text title; /* follows the outcome in the name of an analysis; may be empty */
 };
 
 enum { EVD_IMPORTED_FINDINGS = 64 };
@@ -342,6 +349,9 @@ struct evd_imported_review {
     bool has_disjoint_subgroups;            /* those of one study share no participant */
     struct evd_imported_analysis *analyses; /* none: the import proposes them */
     size_t analysis_count;
+    const struct evd_imported_comparison *comparisons; /* only these are proposed, in this order; none: any */
+    size_t comparison_count;
+    struct evd_text pooled_time; /* the only time of the proposed correlated rows; empty: all but the baseline */
     struct evd_imported_size findings[EVD_IMPORTED_FINDINGS];
     size_t finding_count;
     struct evd_imported_omission *omissions;

@@ -41,6 +41,12 @@ bool evd_result_sheets_read(const struct evd_review_file *file, struct evd_arena
                             struct evd_imported_review *ret_review, struct evd_table_refusal *ret_refusal)
     __attribute__((warn_unused_result));
 
+/** Is it SyRF's quantitative export? Judged by the headings. One that comes with recipes is read as a sheet. */
+bool evd_syrf_detect(const struct evd_review_file *file, struct evd_arena *arena);
+
+bool evd_syrf_read(const struct evd_review_file *file, struct evd_arena *arena, struct evd_imported_review *ret_review,
+                   struct evd_table_refusal *ret_refusal) __attribute__((warn_unused_result));
+
 /** Is it a RevMan 5 file, its table of data or a RevMan data package? Judged by the content. */
 bool evd_revman_detect(struct evd_text content, struct evd_arena *scratch);
 

@@ -1,0 +1,255 @@
+// SyRF's quantitative export starts a review or is loaded into one, and its screening export moves in.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { External, idle } from './support/adoption.js';
+import { fileOf } from './support/bulk.js';
+import { Caller, type Schemas } from './support/caller.js';
+import { parseRecords } from './support/csv.js';
+import { Daemon } from './support/daemon.js';
+import { testData } from './support/data.js';
+import { answerList } from './support/recipes.js';
+import { Review } from './support/review.js';
+import { importFile } from './support/revman.js';
+import { Screening, body } from './support/screening.js';
+import { cohort, headingsWithout, measured, paper, syrfFile, twoDoses, type Row } from './support/syrf.js';
+
+let daemon: Daemon;
+before(async () => (daemon = await Daemon.start()));
+after(() => daemon.done());
+
+const send = (path: string, text: string, answers: Record<string, string> = {}) =>
+  new Caller(daemon, 'evidenced:create-project').ask(
+    'POST',
+    `/v1/project-imports${path}?answers=${encodeURIComponent(JSON.stringify(answerList(answers)))}`,
+    { text, headers: { 'Content-Type': 'application/octet-stream' } },
+  );
+const preview = (text: string, answers = {}): Promise<Schemas['ProjectImportReport']> =>
+  body(send('/preview', text, answers));
+const openIn = ({ questions }: Schemas['ProjectImportReport']) =>
+  questions.filter(({ open }) => open).map(({ id }) => id);
+const reasonsIn = ({ notTaken }: Schemas['ProjectImportReport']) => notTaken.map(({ reason }) => reason).join('\n');
+const effectsOf = ({ rows }: Schemas['AnalysisResult']) =>
+  rows.map(({ estimate }) => Number(estimate).toFixed(4)).sort();
+const firstPlot = async (text: string, answers = {}) => (await (await importFile(daemon, text, answers)).results())[0]!;
+const comparatorsOf = ({ rows }: Schemas['AnalysisResult']) => rows.map(({ comparator }) => Number(comparator!.mean));
+
+const LUND = paper('Lund');
+const pair = (study: Row, controlMean: number): Row[] => [
+  { ...study, ...cohort(['Stroke'], ['(Saline)']), ...measured(controlMean, 3, 12) },
+  { ...study, ...cohort(['Stroke'], ['Drug']), ...measured(25, 4, 8) },
+];
+
+test('a plain export needs no answer, and gives the treatment’s effect, the model’s, and an NMD', async () => {
+  const file = syrfFile(twoDoses(LUND));
+  assert.equal((await send('', file)).status, 200);
+  const { review, results } = await importFile(daemon, file);
+  const [treatment, model, ...others] = await results();
+  assert.deepEqual(others, []);
+  assert.deepEqual(
+    [treatment!.analysis.definition!.name, treatment!.analysis.definition!.role],
+    ['Infarct volume', 'main'],
+  );
+  assert.deepEqual(effectsOf(treatment!), ['-1.3350', '-2.3706']);
+  assert.deepEqual(comparatorsOf(treatment!), [40, 40]);
+  assert.equal(model!.analysis.definition!.name, 'Infarct volume: effect of the model');
+  assert.deepEqual(comparatorsOf(model!), [4]);
+  const { definition } = treatment!.analysis;
+  const { id } = await body(
+    review.admin.post(`${review.path}/analyses`, { definition: { ...definition, name: 'NMD', measure: 'NMD' } }),
+  );
+  assert.deepEqual(effectsOf(await body(review.admin.get(`${review.path}/analyses/${id}/result`))), [
+    '41.6667',
+    '66.6667',
+  ]);
+});
+
+test('one extraction of a study counts: SyRF’s reconciled one, or else the one that a person chooses', async () => {
+  const by = (name: string, day: number, more = {}) => ({
+    ...LUND,
+    InvestigatorId: name,
+    InvestigatorName: name,
+    DateTimeDataEntered: `${day}/01/2024 10:00`,
+    ...more,
+  });
+  const rows = [
+    ...pair(by('Ada', 9, { 'Is this a reconciliation?': 'True' }), 41),
+    ...pair(by('Bo', 20), 42),
+    ...twoDoses(by('Cy', 3)),
+  ];
+  const file = syrfFile([...rows, ...pair({ ...by('Bo', 1), ...paper('Berg', 2) }, 50)]);
+  assert.equal((await send('', file)).status, 400);
+  assert.equal((await preview(file)).questions[0]!.proposal, 'reconciled');
+  const expected = {
+    reconciled: [50, 41],
+    onlyReconciled: [41],
+    newest: [50, 42],
+    fullest: [50, 40, 40],
+    'by:Ada': [50, 41],
+  };
+  for (const [extraction, means] of Object.entries(expected))
+    assert.deepEqual(comparatorsOf(await firstPlot(file, { extraction })), means, extraction);
+  const settled = syrfFile([...rows, ...pair(by('Ada', 1, { Reconciled: 'True' }), 43)]);
+  assert.deepEqual(openIn(await preview(settled)), []);
+  assert.deepEqual(comparatorsOf(await firstPlot(settled)), [43]);
+  const blinded = await firstPlot(syrfFile(rows, headingsWithout(/Investigator|Title|Authors|Year|Doi/)), {
+    extraction: 'newest',
+  });
+  assert.deepEqual(comparatorsOf(blinded), [42]);
+  assert.match(blinded.rows[0]!.label, /^SyRF 00000001/);
+});
+
+test('the last time with a treated cohort and its control is proposed, and 0 is no baseline', async () => {
+  const at = (TimeInMinute: number) => pair({ ...LUND, TimeInMinute }, 40 + TimeInMinute);
+  const file = syrfFile([...at(0), ...at(10), ...at(9), at(20)[0]!]);
+  assert.deepEqual(openIn(await preview(file)), ['times']);
+  assert.deepEqual(comparatorsOf(await firstPlot(file, { times: 'last' })), [50]);
+  const all = await firstPlot(file, { times: 'all', timeUnit: 'days' });
+  assert.deepEqual(
+    all.rows.map(({ time }) => time),
+    ['SyRF time 0', '9 days', '10 days'],
+  );
+});
+
+test('a cohort whose control is unclear is compared with nothing until a person picks one', async () => {
+  const file = syrfFile([
+    ...pair(LUND, 40),
+    { ...LUND, ...cohort(['Stroke'], ['(Aspirin)']), ...measured(30, 3, 12) },
+    ...pair({ ...LUND, ExperimentId: 'second' }, 60).map((row) => ({ ...row, CohortId: `${row['CohortId']} 2` })),
+  ]);
+  const report = await preview(file);
+  assert.deepEqual(openIn(report), ['controls']);
+  assert.match(reasonsIn(report), /“Stroke \+ Drug” is imported without a control, because several cohorts fit/);
+  assert.deepEqual(comparatorsOf(await firstPlot(file, { controls: 'unpaired' })), [60]);
+  assert.deepEqual(openIn(await preview(file, { controls: 'choose' })), ['control:Stroke + Drug']);
+  const chosen = await firstPlot(file, { controls: 'choose', 'control:Stroke + Drug': 'Stroke + Aspirin' });
+  assert.deepEqual(comparatorsOf(chosen).sort(), [30, 60]);
+});
+
+test('a control in another experiment counts only if a person picks it', async () => {
+  const file = syrfFile(pair(LUND, 40).map((row, at) => ({ ...row, ExperimentId: `experiment ${at}` })));
+  assert.deepEqual((await preview(file)).analyses, []);
+  const chosen = await firstPlot(file, { controls: 'choose', 'control:Stroke + Drug': 'Stroke + Saline' });
+  assert.deepEqual(effectsOf(chosen), ['-1.3350']);
+});
+
+test('what cannot be pooled is listed: codes, errors of 0, modes, medians, IQRs and contradictions', async () => {
+  const changes = [
+    {},
+    { NumberOfAnimals: 999 },
+    { OutcomeError: 0 },
+    { OutcomeAverageType: 'Mode' },
+    { OutcomeAverageType: 'Median', ErrorType: 'IQR' },
+    { ErrorType: 'IQR' },
+    { OutcomeAverage: 'high' },
+  ];
+  const rows = changes.flatMap((change, at) =>
+    pair(paper(`Lund${'abcdefg'[at]}`, at + 1), 40).map((row) => ({ ...row, ...change })),
+  );
+  const file = syrfFile([...rows, ...pair(paper('Vik', 9), 40), ...pair(paper('Vik', 9), 41)]);
+  const report = await preview(file);
+  assert.deepEqual(openIn(report), ['code']);
+  assert.match(
+    reasonsIn(report),
+    /“Mode” is neither a mean nor a median[^]*“high” is not read as a number[^]*other numbers for the same cohort/,
+  );
+  const { rows: pooled, studies } = await firstPlot(file, { code: 'missing' });
+  assert.deepEqual(
+    pooled.map(({ label }) => label.slice(0, 10)),
+    ['Lunda 2020'],
+  );
+  assert.equal(studies.filter(({ reason }) => reason && reason !== 'notReported').length, 7);
+});
+
+test('an export that is cut off, empty or without a column is refused with its cause', async () => {
+  const rows = [1, 2, 3, 4].flatMap((number) => twoDoses(paper('Lund', number)));
+  const refusals: [string, RegExp][] = [
+    [syrfFile(rows).slice(0, -30), /ends in the middle of row 17/],
+    [syrfFile([]), /has headings, but no results/],
+    [syrfFile(rows, headingsWithout(/ErrorType/)), /lacks the column ErrorType/],
+  ];
+  for (const [file, cause] of refusals) assert.match((await send('/preview', file)).json.detail, cause);
+  const { studies } = await preview(syrfFile(rows));
+  assert.deepEqual(
+    studies.map(({ label }) => label),
+    ['Lund 2020', 'Lund 2020b', 'Lund 2020c', 'Lund 2020d'],
+  );
+});
+
+test('a later export is loaded into the review, as one member’s work', async () => {
+  const { review, get } = await importFile(daemon, syrfFile(twoDoses(LUND)));
+  const external = await External.ofForm(review);
+  const berg = paper('Berg', 2);
+  const lines = [syrfFile([...twoDoses(berg), ...pair({ ...berg, InvestigatorId: 'bo', InvestigatorName: 'Bo' }, 45)])];
+  const mine = `reviewer=${review.admin.id}`;
+  assert.deepEqual(await external.questions(lines, mine), ['extraction']);
+  const given = [mine, 'answer=extraction=by:Ada'];
+  await body(review.admin.finish(external.loadPath(...given, 'importMissing=true'), fileOf(lines[0]!)));
+  assert.equal((await external.load(lines, ...given)).status, 'succeeded');
+  assert.equal((await external.adopt()).completedSessions, 1);
+  assert.equal((await get('/studies')).items.length, 2);
+});
+
+const SCREENED = 'StudyId,Title,Authors,Year,Doi,SystematicSearchId';
+const cited = (number: number) =>
+  `${paper('', number)['StudyId']},Stroke in rats ${number},"Lund, K",2020,10.5555/${number},search`;
+const SCREENING = {
+  long: [
+    `${SCREENED},InvestigatorId,InvestigatorName,DateTimeOfScreening,ScreeningDecision,ScreeningStatus`,
+    `${cited(1)},a,Ada,2024-01-05 10:00:00,Included,Included`,
+    `${cited(1)},b,Bo,2024-01-05 10:00:00,Included,Included`,
+    `${cited(2)},b,Bo,2024-01-05 10:00:00,Excluded,InsufficientlyScreened`,
+    `${cited(2)},a,Ada,2024-01-05 10:00:00,Included,InsufficientlyScreened`,
+  ],
+  wide: [
+    `${SCREENED},InvestigatorIds,InvestigatorNames,ScreeningDecisions,ScreeningStatus`,
+    `${cited(1)},a;b,Ada;Bo,Included;Included,Included`,
+    `${cited(2)},b;a,Bo;Ada,Excluded;Included,InsufficientlyScreened`,
+    `${cited(3)},,,,InsufficientlyScreened`,
+  ],
+};
+
+for (const [format, lines] of Object.entries(SCREENING))
+  test(`the ${format} screening export brings its studies and each investigator’s votes`, async () => {
+    const review = await Review.create(daemon);
+    const screening = await Screening.add(review, { agreement: { mode: 'dual' } }, { source: 'external' });
+    const people = [await review.member('reviewer'), await review.member('reviewer')];
+    const members = [`member=Ada=${people[0]!.id}`, `member=Bo=${people[1]!.id}`];
+    const external = new External(review, screening.stage);
+    await idle(review);
+    await body(review.admin.finish(external.loadPath(...members, 'importMissing=true'), fileOf(lines.join('\n'))));
+    assert.equal((await external.load(lines, ...members)).status, 'succeeded');
+    await external.adopt();
+    const studies: Schemas['StudyView'][] = (await body(review.admin.get(`${review.path}/studies`))).items;
+    studies.sort((a, b) => a.title!.localeCompare(b.title!));
+    assert.equal(studies.length, format === 'long' ? 2 : 3);
+    const votes = studies.slice(0, 2).flatMap(({ id }) => people.map((person) => screening.read(person, id)));
+    assert.deepEqual(
+      (await Promise.all(votes)).map(({ own }) => own?.decision),
+      ['include', 'include', 'include', 'exclude'],
+    );
+  });
+
+const anhedonia = testData('syrf');
+
+test('each sucrose comparison that a team kept has its numbers here', { skip: anhedonia.skip }, async () => {
+  const read = (name: string) => readFileSync(`${anhedonia.path}/${name}_2024-03-14.csv`, 'utf8');
+  const file = read('reconciled_records');
+  assert.deepEqual(openIn(await preview(file)), ['outcomes', 'code', 'times']);
+  const theirs = parseRecords(read('LSR1_clean_data')).filter(
+    (row) => row['SortLabel'] === 'TvC' && /Sucrose/.test(row['outcome_type']!),
+  );
+  const { rows } = await firstPlot(file);
+  const differing = theirs.filter(({ SMD, SMDv }) =>
+    rows.every(({ estimate, interval }) => {
+      const se = (Number(interval!.upper) - Number(interval!.lower)) / 2 / 1.959964;
+      return Math.hypot(Number(estimate) - Number(SMD), se - Math.sqrt(Number(SMDv))) > 1e-5;
+    }),
+  );
+  assert.deepEqual([theirs.length, rows.length], [64, 69]);
+  // The team's script keeps two earlier times of the first, and replaces the second's numbers.
+  assert.deepEqual(
+    differing.map((row) => /\w+/.exec(row['Authors']!)![0]),
+    ['Koo', 'Koo', 'Krupina'],
+  );
+});
