@@ -2597,6 +2597,7 @@ paths:
       summary: Preview the import of a sheet of results or a RevMan file
       description: |-
         Changes nothing. The body is a CSV, TSV or XLSX file, a RevMan 5 file or a RevMan data package, and its content shows which.
+        SyRF's quantitative export is known by its columns, and has questions but no tables or recipes.
         `Malformed` with the cause if it cannot be read, and `ValidationFailed` if it needs `encoding`. Needs the right to create projects. See `docs/api/importing.md#importing-a-review`.
 
         The body has at most 32 MiB.
@@ -56039,7 +56040,7 @@ components:
       additionalProperties: false
     OriginKind:
       type: string
-      description: "`sheet`: CSV, TSV or XLSX. `revman5`: a RevMan 5 file. `revmanPackage`: a RevMan data package."
+      description: "`sheet`: CSV, TSV or XLSX, also from SyRF. `revman5`: a RevMan 5 file. `revmanPackage`: a RevMan data package."
       enum:
         - sheet
         - revman5
