@@ -36,7 +36,10 @@ function changesOf({ analyses, first, question, only }: Imported): Record<string
     scales: [{ unit: 'tenths', scales: [{ factor: '10' }] }],
     score: [{ score: 'change' }],
     model: [{ ...TWO_LEVELS, model: 'derSimonianLaird' }],
-    hartungKnapp: [{ ...TWO_LEVELS, hartungKnapp: true }],
+    hartungKnapp: [
+      { ...TWO_LEVELS, hartungKnapp: true },
+      { ...THREE_LEVELS, hartungKnapp: true },
+    ],
     experimentsApart: [{ ...TWO_LEVELS, experimentsApart: false }],
     subgroupQuestionId: [byRegion, { subgroupQuestionId: question('Task').id }],
     subgroupsByBias: [{ ...appraised, subgroupsByBias: true }],
@@ -80,6 +83,9 @@ function changesOf({ analyses, first, question, only }: Imported): Record<string
     freemanTukey: [{ ...ONE_GROUP, measure: 'proportion', freemanTukey: true }],
     criticalRisk: [{ criticalRisk: 'included' }],
     neitherBetter: [{ better: undefined, neitherBetter: true }],
+    healthyValues: ['0', '1'].map((value) => ({ measure: 'NMD', healthyValues: [{ value }] })),
+    resultsApart: [{ ...THREE_LEVELS, resultsApart: true }],
+    logModerators: [{ moderators: [question('Age').id], logModerators: [question('Age').id] }],
   };
 }
 

@@ -38,7 +38,7 @@ story('a lead states the healthy value, and pools each dose with a t interval an
   await click(page, 'Save and show the plot');
 
   const waiting = page.locator('.analysis-study', { hasText: 'Abbott' });
-  await waiting.getByLabel('Healthy value, in mm').fill('4');
+  await waiting.getByLabel('Healthy value').fill('4');
   await waiting.getByLabel('For all studies without a sham').check();
   await audit(page, 'healthy-value');
   await click(waiting, 'Use this value');

@@ -78,9 +78,7 @@ void evd_meta_add_departures(const struct evd_meta_report *report, struct evd_se
     evd_meta_say_if(report, survey.has_wald && result->settings.is_hartung_knapp && !model->is_nested,
                     "Where all {effects} are equal, Hartung-Knapp's interval has no width, and Wald's is given.", out);
     evd_meta_say_if(report, is_pooled && result->settings.has_row_per_result,
-                    "The results of one study were taken to be from different {subjects}, and a shared {control} was "
-                    "divided between them.",
-                    out);
+                    "The results of one study were taken to be from different {subjects}.", out);
     evd_meta_say_if(report, result->row_count > 0 && evd_meta_measure_info(result->settings.measure)->is_normalised,
                     "The normalised mean difference is the percentage of the difference between the {control} and the "
                     "sham, or a stated healthy value, that treatment removed. The sham's error was ignored.",

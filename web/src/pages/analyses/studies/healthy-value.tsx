@@ -11,7 +11,7 @@ export function HealthyValueForm({ result, study, unit }: StudyProps & { unit: s
     update(healthyChange(result.analysis.definition, { studyId: isForAll ? undefined : study.id, unit, value }));
   return (
     <Form inline submit="Use this value" onSubmit={(data) => save(textOf(data, 'healthy'))}>
-      <Field label={`Healthy value${unit && `, in ${unit}`}`}>
+      <Field label="Healthy value">
         <input name="healthy" required inputMode="decimal" />
       </Field>
       <Choice checked={isForAll} onChange={() => setForAll(!isForAll)}>
