@@ -162,6 +162,12 @@ test('a correction names its study and cells, in the runs that read them, until 
   assert.deepEqual(await findingsOf(review, 'outdatedOutsideResult'), ['The network: S2 n.d. has changed.']);
   assert.match(textOf(await manuscriptOf(review), `outside-${script.id}`), /This result is outdated/);
 
+  assert.match((await get(review, 'exports/review.html')).text, /This result is outdated/);
+  assert.match(
+    (await unzipped(review, 'exports/paper.zip'))['README.txt']!,
+    /The network\/ is outdated\. S2 n\.d\. has changed/,
+  );
+
   await correct(review, review.studies[2]!, 'events', 22, 12);
   assert.deepEqual(await outdated(), [false, false, false]);
   await correct(review, review.studies[0]!, 'events', 20, 21);
@@ -226,6 +232,7 @@ test('a wrong file is refused with its path and line, at its upload and in a run
       'study,study_id\nA,1\n',
       'read/network.csv, line 2: The study_id is not as it was downloaded.',
     ],
+    ['read/network.csv', ',study,study_id\n', 'read/network.csv, line 1: A column has no name.'],
     ['figures/a.png', 'no picture', 'figures/a.png: This is not a PNG or JPEG file.'],
   ];
   const refusals = async (files: Schemas['RunFile'][]) => {

@@ -63,7 +63,7 @@ static struct side side_of(const struct evd_cell_table *table, struct evd_texts 
                         .by_id = evd_uuid_map_of(arena, table->row_count + 1)};
     struct evd_buffer storage = evd_buffer_of(arena, EVD_KIB);
     for (size_t i = 0; i < columns.count; i++)
-        side.positions[i] = evd_cell_table_column(table, columns.items[i]);
+        side.positions[i] = columns.items == table->columns.items ? i : evd_cell_table_column(table, columns.items[i]);
     for (size_t at = 0; at < table->row_count; at++) {
         struct study *study = study_of(&side, evd_cell_table_at(table, at, id), evd_cell_table_at(table, at, label));
         struct row *row = EVD_ARRAY_APPEND(arena, study->rows, study->row_count);

@@ -128,6 +128,7 @@ struct evd_input_state *evd_script_result_add_input(struct evd_synthesis_result 
     } else {
         state->problem = evd_text_from(input.problem);
     }
+    state->is_outdated = result->outside != NULL && result->outside->is_outdated;
     if (input.copy == NULL) return state;
     state->read_columns = all_shown(input.copy->columns.items, input.copy->columns.count, arena);
     add_studies(result->summary->run, evd_input_studies(input.copy, scratch), arena, scratch);

@@ -1,6 +1,7 @@
 /* The manuscript in the reader's page, without what is meant for its authors. */
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/manuscript/left_out.h"
+#include "evidenced/synthesis/domain/manuscript/results/outside.h"
 #include "evidenced/synthesis/domain/manuscript/retractions.h"
 #include "synthesis/formats/reader/writer.h"
 
@@ -18,9 +19,10 @@ static bool is_open_work(const struct evd_manuscript_run *run) {
                                               place == EVD_PLACE_CONFLICTS || place == EVD_PLACE_OVERVIEW);
 }
 
-/* A reader is told what is left out, but not what the authors still have to do. */
+/* A reader is told what is left out or outdated, but not what the authors still have to do. */
 static bool is_for_readers(const struct evd_manuscript_run *gap) {
-    return gap->left_out.size_bytes > 0 || evd_text_equal(gap->text, EVD_TEXT(EVD_GAP_NOT_SHOWN));
+    return gap->left_out.size_bytes > 0 || evd_text_equal(gap->text, EVD_TEXT(EVD_GAP_NOT_SHOWN)) ||
+           evd_text_equal(gap->text, EVD_TEXT("[" EVD_GAP_OUTDATED_RUN "]"));
 }
 
 static const char *gap_text(const struct evd_manuscript_run *run) {

@@ -162,6 +162,8 @@ static struct evd_run_content read_copy(struct evd_text bytes, struct evd_arena 
     if (content.fault != NULL) return content;
     const char *fault = columns_fault(table, (const char *const[]){"study_id", "study", NULL}, arena);
     if (fault != NULL) return refused(1, fault);
+    if (evd_cell_table_column(table, EVD_TEXT("")) != EVD_NO_COLUMN)
+        return refused(1, "A column has no name. Write the copy without row names.");
     for (size_t row = 0, column = evd_cell_table_column(table, EVD_TEXT("study_id")); row < table->row_count; row++) {
         evd_uuid id;
         if (!evd_uuid_parse(evd_cell_table_at(table, row, column), &id))

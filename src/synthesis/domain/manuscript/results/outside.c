@@ -124,7 +124,7 @@ static void write_references(const struct section *section) {
 /* A table or figure may be read far from the section's own gap. */
 static void write_outdated_mark(const struct section *section, int place) {
     if (section->script->is_outdated && place == EVD_SHOWN_IN_SUPPLEMENT)
-        evd_builder_gap(section->builder, EVD_PLACE_ANALYSES, "Outdated. ");
+        evd_builder_gap(section->builder, EVD_PLACE_ANALYSES, EVD_GAP_OUTDATED_RUN " ");
 }
 
 static void write_caption(const struct section *section, struct evd_text name, struct evd_text caption, int place) {
@@ -222,9 +222,7 @@ static void write_result(const struct evd_synthesis_result *result, struct evd_b
     const struct section section = {
         .result = result, .script = script, .name = name_of(result, builder), .builder = builder};
     evd_builder_section(builder, 3, evd_builder_id(builder, "outside", result->synthesis->id), section.name);
-    if (script->is_outdated)
-        evd_builder_gap(builder, EVD_PLACE_ANALYSES,
-                        "This result is outdated: the review no longer has the data that it was computed from. ");
+    if (script->is_outdated) evd_builder_gap(builder, EVD_PLACE_ANALYSES, EVD_GAP_OUTDATED_RUN " ");
     if (evd_prose_is_blank(script->definition->text))
         evd_builder_gap(builder, EVD_PLACE_ANALYSES, "Describe this result. ");
     for (size_t i = 0; i < script->values.count; i++)
