@@ -5,8 +5,10 @@
 source("evidenced.R")
 library(netmeta) # once: install.packages("netmeta")
 
-d <- ev_data("{input}", c("treat1", "treat2", "TE", "seTE", "sm"))
-d <- d[!is.na(d$TE), ] # the column `note` of the data says why a comparison has no effect
+# The arms' numbers are read too, so that the page can show which of them was corrected.
+arms <- grep("^(event|n|mean|sd|time)[12]$", ev_columns("{input}"), value = TRUE)
+d <- ev_data("{input}", c("treat1", "treat2", arms, "TE", "seTE", "sm"))
+d <- d[!is.na(d$TE), ] # such as two arms without events
 measure <- d$sm[1]
 natural <- if (measure %in% c("RD", "MD", "SMD")) identity else exp
 
@@ -22,7 +24,7 @@ pairs <- pairs[order(pairs[, 2] != reference), , drop = FALSE]
 # against the column.
 league <- as.matrix(netleague(fit, seq = treatments, digits = 2, bracket = "(", separator = " to ")$random)
 league[] <- ifelse(league == ".", "", gsub(" +", " ", sub("( ", "(", league, fixed = TRUE)))
-diag(league) <- "-"
+diag(league) <- "\u2013"
 dimnames(league) <- list(treatments, treatments)
 
 ev_save(
@@ -34,9 +36,11 @@ ev_save(
   tables = list("League table" = league),
   figures = list(
     "Network of comparisons" = ev_figure(function() {
-      netgraph(fit, plastic = FALSE, number.of.studies = TRUE, thickness = "number.of.studies", scale = 1.3,
-               points = TRUE, cex.points = 4, col = "#a5c8c3", col.points = "#12857a", bg.points = "#12857a",
-               offset = 0.05)
+      labels <- vapply(strwrap(fit$trts, 16, simplify = FALSE), paste, "", collapse = "\n")
+      netgraph(fit, labels = labels, plastic = FALSE, thickness = "number.of.studies", scale = 1.25, offset = 0.05,
+               col = "#a5c8c3", points = TRUE, cex.points = 3, col.points = "#12857a", bg.points = "#12857a",
+               number.of.studies = TRUE, col.number.of.studies = "black", bg.number.of.studies = "white",
+               pos.number.of.studies = 0.4)
     }, width = 6, height = 5.5)
   )
 )

@@ -6,7 +6,9 @@ source("evidenced.R")
 library(metafor) # once: install.packages("metafor")
 
 optional <- intersect(c("year", "subgroup", "in_total", "sample"), ev_columns("{input}"))
-d <- ev_data("{input}", c("measure", "scale", "yi", "vi", optional))
+# The arms' numbers are read too, so that the page can show which of them was corrected.
+arms <- grep("^([acxnrt]|(n|m|sd|x|t)[12])i$", ev_columns("{input}"), value = TRUE)
+d <- ev_data("{input}", c("measure", "scale", arms, "yi", "vi", optional))
 d <- d[!is.na(d$yi), ]
 # A study's rows in different subgroups may share participants. Then only one subgroup is taken: choose which.
 part <- if ("in_total" %in% names(d)) d$subgroup[1]
@@ -15,6 +17,7 @@ if (!is.null(part)) d <- d[d$subgroup == part, ]
 if ("sample" %in% names(d)) d <- aggregate(escalc(yi = yi, vi = vi, data = d), cluster = sample, rho = 0.5)
 natural <- function(x) ev_natural(x, d$scale)
 
+# Choose the model of your analysis, such as method = "DL", or test = "knha" for the Hartung-Knapp interval.
 fit <- rma(yi, vi, data = d, method = "REML", slab = make.unique(study, sep = " #"))
 diagnostics <- influence(fit)
 by_year <- cumul(fit, order = if ("year" %in% names(d)) d$year else seq_len(nrow(d)))
@@ -27,17 +30,20 @@ ev_save(
   ),
   tables = list(
     "Influence of each study" = data.frame(
-      Study = fit$slab, "Studentised residual" = round(diagnostics$inf$rstudent, 2),
+      Study = fit$slab, Number = fit$ids, "Studentised residual" = round(diagnostics$inf$rstudent, 2),
       "Cook's distance" = round(diagnostics$inf$cook.d, 3), "Weight (%)" = round(diagnostics$inf$weight, 1),
       Influential = ifelse(diagnostics$is.infl %in% TRUE, "Yes", "No"), check.names = FALSE
     )
   ),
   figures = list(
     "Influence diagnostics" = ev_figure(function() plot(diagnostics), height = 8),
-    "Baujat plot" = function() baujat(fit, symbol = "slab", cex = 0.7),
+    "Baujat plot" = function() baujat(fit), # both plots number the studies as the table does
     "Cumulative analysis" = ev_figure(
-      function() forest(by_year, atransf = natural, xlab = d$measure[1], header = TRUE),
-      height = min(2.5 + nrow(d) / 5, 20)
+      function() {
+        par(mar = c(4, 1, 0, 1))
+        forest(by_year, atransf = natural, xlab = d$measure[1], header = TRUE, cex = min(0.8, 70 / nrow(d)))
+      },
+      height = min(1.8 + nrow(d) / 5, 20)
     )
   )
 )
