@@ -1,77 +1,121 @@
-// A network meta-analysis goes out as a sheet, comes back as an outside result, and reaches Word.
+// Results that are typed or dropped on a script's page, without R. full/own_script.test.ts runs a script.
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
+import type { Page } from 'playwright-core';
+import { Folder } from '../analysis/script_folder.js';
 import { add, reviewOf } from '../http/support/outcome-form.js';
-import { analyse, NETWORK, png, trialOf, withFigure } from '../http/support/outside.js';
-import { audit, click, download, MARKUP, sees, visit } from './browser.js';
+import { analyse, NETWORK, outsideResult, png, trialOf, withFigure } from '../http/support/outside.js';
+import { audit, click, MARKUP, sees, visit } from './browser.js';
 import { daemon, open, setUpStories, story } from './stories.js';
-import { paragraphsOf, savedWord } from './word_file.js';
+import { paragraphsOf, savedFile, savedWord } from './word_file.js';
 
 setUpStories();
 
-story('an outside result with its figure is rated, reaches Word, and becomes outdated', async () => {
+async function typeResult(page: Page, estimate: string) {
+  await page.getByRole('textbox', { name: 'Measure' }).fill('Odds ratio');
+  await page.getByRole('textbox', { name: 'Estimate' }).fill(estimate);
+  await click(page, 'Save the result');
+}
+
+story('a typed result with its figure gets a row, reaches Word, and is outdated until it is marked', async () => {
   const review = await reviewOf(daemon, NETWORK);
   await analyse(review, ['Alpha', 'Beta', 'Placebo']);
-  const page = await open(review.admin, `/projects/${review.project}/analyses`);
-  await click(page, 'New analysis');
-  await click(page, 'Add an outside result');
+  const page = await open(review.admin, `/projects/${review.project}/syntheses/new/script`);
+  await page.getByRole('combobox', { name: /^Begin with/ }).selectOption('network');
   await page.getByRole('textbox', { name: /^Name/ }).fill('The network');
-  await page.getByRole('combobox', { name: 'Analysis' }).selectOption({ label: 'Death' });
   await click(page, 'Save');
-  await sees(page, 'Network sheet for netmeta, with 3 studies.');
-  assert.match(await download(page, page, 'Download the current export'), /^studlab,treat1,treat2,TE,seTE,sm,/);
+  assert.ok(unzipSync((await savedFile(page, 'Download the folder')).bytes)['data/network.csv']);
+  await add(review, [trialOf({ Beta: 5, Placebo: 8 })]);
+  await page.reload();
 
-  await click(page, 'Enter the result');
-  await page.getByRole('textbox', { name: /^Method/ }).fill('We used netmeta 3.2.');
-  await page.getByRole('textbox', { name: /^Result/ }).fill(`Beta ranked first ${MARKUP}.`);
-  await page.getByRole('textbox', { name: 'Measure' }).fill('Odds ratio');
-  await page.getByRole('textbox', { name: 'Estimate' }).fill('0.55');
-  const figure = page.locator('input[type=file]');
+  await click(page, 'Type a result instead');
+  const figure = page.getByRole('dialog').locator('input[type=file]');
   await figure.setInputFiles({ name: 'graph.png', mimeType: 'image/png', buffer: Buffer.from('%PDF-1.7') });
-  await sees(page, /This is not a PNG or JPEG file/);
+  await typeResult(page, '0.550');
+  await sees(page, /not a PNG or JPEG file/);
+  await audit(page, 'script-typed');
   await figure.setInputFiles({
     name: 'graph.jpg',
     mimeType: 'image/jpeg',
     buffer: await page.screenshot({ type: 'jpeg' }),
   });
-  await page.getByRole('textbox', { name: /^Caption/ }).fill('The network graph');
-  await audit(page, 'outside-editor');
-  await click(page, 'Save');
-  await page.getByRole('img', { name: 'The network graph' }).waitFor();
-  await audit(page, 'outside-result');
+  await click(page, 'Save the result');
+  // It is of the folder that was downloaded, which lacked the new study.
+  await sees(page, 'Outdated: one study has changed since the result was computed');
+  await click(page, 'Mark as up to date');
+  await sees(page, 'Up to date · 1 value');
+  await click(page, 'Write a caption');
+  await page.getByRole('textbox', { name: /^Caption/ }).fill(`The graph ${MARKUP}`);
+  await click(page, 'Save the caption');
+  await page.getByRole('img', { name: `The graph ${MARKUP}` }).waitFor();
+  await audit(page, 'script-typed-result');
 
   await visit(page, 'Summary of findings');
   await click(page, 'New table');
   await page.getByRole('combobox', { name: 'Analysis' }).selectOption({ label: 'The network' });
+  await page.getByRole('combobox', { name: 'Value' }).selectOption('The network');
   await page.getByRole('textbox', { name: 'What the studies found' }).fill('Beta may reduce deaths');
   await click(page, 'Save the outcome');
-  await page.getByText('Reasons and assumptions').click();
-  await sees(page, 'Another program computed this result. Analysis: The network.');
+  await sees(page.getByRole('table'), '0.550');
 
   await visit(page, 'Manuscript');
   const word = await savedWord(page);
   const text = paragraphsOf(word).map((paragraph) => paragraph.text);
-  assert.ok(text.includes(`Beta ranked first ${MARKUP}.`));
-  assert.ok(text.some((line) => /^Figure \d\. The network graph$/.test(line)));
+  assert.ok(text.some((line) => /^Figure \d\. /.test(line) && line.includes(`The graph ${MARKUP}`)));
   const figureCount = text.filter((line) => /^Figure \d\. /.test(line)).length;
   assert.equal(Object.keys(unzipSync(word)).filter((name) => name.endsWith('.png')).length, figureCount);
 
-  await add(review, [trialOf({ Beta: 5, Placebo: 8 })]);
+  await add(review, [trialOf({ Beta: 6, Placebo: 8 })]);
   await visit(page, 'Checks');
   await click(page, 'Open the result');
-  await sees(page, 'This result is outdated.');
+  await sees(page, 'Outdated: one study has changed');
 });
 
-story('an outside result saves with its defaults, with or without an analysis', async () => {
+story(
+  'an outside result of an earlier release is edited and marked, and keeps its figure when it is typed again',
+  async () => {
+    const review = await reviewOf(daemon, NETWORK);
+    const id = await withFigure(review, 'Heat map', png(40, 40));
+    await add(review, [trialOf({ Beta: 5, Placebo: 8 })]);
+    const page = await open(review.admin, `/projects/${review.project}/syntheses/${id}`);
+    await click(page, 'Mark as up to date');
+    await sees(page, 'Up to date · 1 figure');
+    await click(page, 'Your text and method');
+    await page.getByRole('textbox', { name: /^Method/ }).fill('We used Stata.');
+    await click(page, 'Save the text');
+    await sees(page, /^Saved$/);
+    assert.equal((await outsideResult(review, id)).synthesis.definition.outside!.method, 'We used Stata.');
+
+    await click(page, 'Edit the typed result › Add a value');
+    await page.getByRole('textbox', { name: 'What it is' }).fill('Death');
+    await typeResult(page, '0.5');
+    await sees(page, 'Up to date · 1 value');
+    const { synthesis, script } = await outsideResult(review, id);
+    assert.equal(synthesis.definition.script!.method, 'We used Stata.');
+    assert.deepEqual(
+      script!.figures.map(({ place, caption }) => [place, caption]),
+      [['paper', 'Heat map']],
+    );
+  },
+);
+
+story('a folder that is no run is refused, and a bad file is named', async () => {
   const review = await reviewOf(daemon, NETWORK);
-  const saveDefaults = async () => {
-    const page = await open(review.admin, `/projects/${review.project}/syntheses/new/outside`);
-    await click(page, 'Save');
-    return page;
-  };
-  await sees(await saveDefaults(), 'Results table of a form, with 3 studies.');
-  await analyse(review, ['Alpha', 'Beta', 'Placebo']);
-  await sees(await saveDefaults(), 'Network sheet for netmeta, with 3 studies.');
+  const page = await open(review.admin, `/projects/${review.project}/syntheses/new/script`);
+  await click(page, 'Save');
+  const folder = Folder.unzipped((await savedFile(page, 'Download the folder')).bytes);
+  const choose = () => page.locator('.output-drop input').setInputFiles(folder.path);
+  await choose();
+  await sees(page, 'This folder has no copy of the data');
+  folder.write('output/read/results.csv', folder.read('data/results.csv'));
+  folder.write('output/values.csv', 'term,estimate\nA,1\nA,2\n');
+  await choose();
+  await sees(page.getByRole('alert'), /values\.csv.*line 3/);
+  folder.write('output/values.csv', 'term,estimate\nA,1\n');
+  folder.write('output/.DS_Store', 'of macOS');
+  await choose();
+  await click(page, 'Add the run');
+  await sees(page, 'Up to date · 1 value');
 });
 
 story('Word has every shade of a gradient that was uploaded at 600 dpi', async () => {

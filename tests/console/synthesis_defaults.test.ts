@@ -1,8 +1,14 @@
-// What the editors of counts and outside results offer.
+// What the editors of counts and scripts offer.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axisOptions } from '../../web/src/pages/analyses/counts/draft.js';
-import { defaultName, exportsOf, withDefaults, type Exportable } from '../../web/src/pages/analyses/outside/sources.js';
+import {
+  defaultName,
+  inputsFor,
+  newInput,
+  startersOf,
+  type Exportable,
+} from '../../web/src/pages/analyses/scripts/inputs.js';
 import { questionsOf, templateOf } from '../../web/src/rules/templates.js';
 import type { Question } from '../../web/src/rules/tree.js';
 import { listing } from './grids.js';
@@ -50,15 +56,20 @@ const BOTH: Exportable = {
   forms: [['f', 'Data']],
 };
 
-test('an outside result starts with the first export that the review has', () => {
-  assert.deepEqual(withDefaults({}, BOTH), { export: 'network', analysisId: 'a' });
-  assert.deepEqual(withDefaults({ export: 'results' }, BOTH), { export: 'results', formId: 'f' });
-  assert.deepEqual(withDefaults({ export: 'rows', analysisId: 'b' }, BOTH), { export: 'rows', analysisId: 'b' });
-  assert.deepEqual(exportsOf({ ...BOTH, analyses: [] }), ['results']);
-  assert.equal(withDefaults({}, { analyses: [], forms: [] }), undefined);
+test('a script begins with an input that its starter reads', () => {
+  const rows = { name: 'rows', export: 'rows', analysisId: 'b' } as const;
+  assert.deepEqual(inputsFor('pairwise', [], BOTH), [{ ...rows, analysisId: 'a' }]);
+  assert.deepEqual(inputsFor('network', [rows], BOTH), [{ name: 'network', export: 'network', analysisId: 'b' }]);
+  assert.deepEqual(inputsFor('diagnostic', [rows], BOTH), [{ name: 'results', export: 'results', formId: 'f' }]);
+  assert.deepEqual(inputsFor('blank', [rows], BOTH), [rows]);
+  assert.equal(newInput('rows', BOTH, [rows]).name, 'rows_2');
+  assert.deepEqual(startersOf({ ...BOTH, analyses: [] }), ['diagnostic', 'blank']);
 });
 
-test('its name follows its source', () => {
-  assert.equal(defaultName({ export: 'network', analysisId: 'b' }, BOTH), 'Network meta-analysis: Pain');
-  assert.equal(defaultName({ export: 'results', formId: 'f' }, BOTH), 'Further analysis: Data');
+test('its name follows its starter and first input', () => {
+  assert.equal(
+    defaultName('network', [{ name: 'n', export: 'network', analysisId: 'b' }], BOTH),
+    'Network meta-analysis: Pain',
+  );
+  assert.equal(defaultName('blank', [{ name: 'r', export: 'results', formId: 'f' }], BOTH), 'Further analysis: Data');
 });

@@ -107,6 +107,7 @@ export const POST_LABELS = {
   '/syntheses': 'Create a synthesis',
   '/syntheses/{synthesis}': 'Change a synthesis',
   '/syntheses/{synthesis}/delete': 'Delete a synthesis',
+  '/syntheses/{synthesis}/run-preview': null,
   '/tags': 'Tag a list of studies',
   '/update': 'Start an update',
   '/update/stop': 'Stop the update',

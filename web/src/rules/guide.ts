@@ -26,7 +26,7 @@ export const TOPICS: Record<string, string[]> = {
   analyses: ['analyses'],
   'analyses#checking-and-correcting-a-number': ['sources'],
   'analyses#grouping-arms-outcomes-and-times': ['arms', 'outcomes', 'times'],
-  'without-pooling#counting-studies': ['syntheses'],
+  'without-pooling': ['syntheses'],
   'summary-of-findings': ['findings'],
   'manuscript#the-prisma-diagram': ['prisma', 'steps'],
   'manuscript#checks': ['checks'],

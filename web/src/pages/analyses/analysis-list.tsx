@@ -11,8 +11,9 @@ import { Icon } from '../../ui/icon';
 import { SideLink } from '../../ui/side-link';
 import type { Analysis } from './definition';
 import { ROLE_NAMES, roleOf } from './role';
+import { ScriptLink } from './scripts/script-link';
 import type { Synthesis } from './syntheses/kind';
-import { kindOf } from './syntheses/kinds';
+import { isScript, kindOf } from './syntheses/kinds';
 import { useSynthesisNames } from './syntheses/use-names';
 import { comparisonText, nameText } from './wording';
 
@@ -27,6 +28,8 @@ export function AnalysisList({ list: { items, sorting }, syntheses, conclusions,
     () => root.current?.querySelector('[aria-current=page]')?.scrollIntoView({ block: 'nearest' }),
     [shown],
   );
+  const scripts = syntheses.filter(({ definition }) => isScript(definition));
+  const unpooled = syntheses.filter(({ definition }) => !isScript(definition));
   const scope = items.some(({ id }) => id === shown) ? `?analysis=${shown}` : '';
 
   function row({ id, definition }: Analysis) {
@@ -63,8 +66,12 @@ export function AnalysisList({ list: { items, sorting }, syntheses, conclusions,
             {group.map(row)}
           </Fragment>
         ))}
-        {syntheses.length > 0 && <p class="eyebrow">Without pooling here</p>}
-        {syntheses.map(({ id, definition }) => (
+        {scripts.length > 0 && <p class="eyebrow">Your own scripts</p>}
+        {scripts.map((synthesis) => (
+          <ScriptLink key={synthesis.id} synthesis={synthesis} isShown={synthesis.id === shown} />
+        ))}
+        {unpooled.length > 0 && <p class="eyebrow">Without pooling</p>}
+        {unpooled.map(({ id, definition }) => (
           <a key={id} class="item" href={link('syntheses', id)} aria-current={id === shown && 'page'}>
             <span class="grow">
               {nameOf(definition)} <small>{kindOf(definition)?.label}</small>

@@ -3,7 +3,9 @@ import { useProject } from '../../api/context';
 import { useGradeSummary } from '../../components/grade/use-summary';
 import { Button } from '../../ui/controls';
 import { Card, Empty, Loaded, Page, PageTitle } from '../../ui/layout';
+import { useQueryState } from '../../ui/location';
 import { ProgressNote } from './progress-note';
+import { RateValue } from './rate-value';
 import { RowDialog } from './row-dialog';
 import { TableSection } from './table-section';
 
@@ -12,6 +14,7 @@ const TITLE = 'Summary of findings';
 export function FindingsPage() {
   const { api, link, archived } = useProject();
   const [isStarting, setStarting] = useState(false);
+  const [asked, setQuery] = useQueryState();
   const summary = useGradeSummary();
   return (
     <>
@@ -54,6 +57,14 @@ export function FindingsPage() {
           </>
         )}
       </Loaded>
+      {asked['result'] && summary.value && !archived && (
+        <RateValue
+          tables={summary.value.tables}
+          synthesis={asked['result']}
+          term={asked['term'] || undefined}
+          onClose={() => setQuery({ result: '', term: '' })}
+        />
+      )}
       {isStarting && <RowDialog onClose={() => setStarting(false)} />}
     </>
   );

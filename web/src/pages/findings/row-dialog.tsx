@@ -11,12 +11,17 @@ import { measureOf } from '../../rules/analysis';
 import { useRestrictionText } from '../../components/plots/use-restriction-text';
 import { EffectFields } from './effect-fields';
 import { rowToSend, withRow, type StoredRow } from './row-settings';
+import { TermField } from './term-field';
 import { TextField } from './text-field';
 
 type Props = {
   /** Without one, the row begins a new table. */
   table?: Schemas['GradeTableView'];
   rowId?: string;
+  /** What a new row begins with. */
+  preset?: Partial<StoredRow>;
+  /** In place of `onClose`, once the row is stored. */
+  onSaved?: (table: string, rowId: string) => void;
   onClose: () => void;
 };
 
@@ -28,17 +33,19 @@ function firstDraft(stored?: StoredRow): StoredRow {
   return stored.analysisId ? stored : { studyCount: 0, ...stored };
 }
 
-export function RowDialog({ table: latest, rowId, onClose }: Props) {
+export function RowDialog({ table: latest, rowId, preset, onSaved, onClose }: Props) {
   const { api } = useProject();
   const list = useGet('/analyses', {});
-  const outside = (useGet('/syntheses', {}).value?.items ?? []).filter(({ definition }) => definition.outside);
+  const outside = (useGet('/syntheses', {}).value?.items ?? []).filter(
+    ({ definition }) => definition.script ?? definition.outside,
+  );
   // After a refusal only what was changed here is applied to the latest table, so that a colleague's other changes stay.
   const [opened, setOpened] = useState(latest);
   const table = opened ?? latest;
   const rows = table?.definition.rows ?? [];
   const stored = rows.find(({ id }) => id === rowId);
   const [first] = useState(() => firstDraft(stored));
-  const [changes, setChanges] = useState<Partial<StoredRow>>({});
+  const [changes, setChanges] = useState<Partial<StoredRow>>(preset ?? {});
   const row = { ...(stored ? firstDraft(stored) : first), ...changes };
   const [index, setIndex] = useState(stored ? rows.indexOf(stored) : rows.length);
   const change = (next: Partial<StoredRow>) => setChanges({ ...changes, ...next });
@@ -50,6 +57,7 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
   const analysis = analyses.find(({ id }) => id === row.analysisId);
 
   async function store(next: StoredRow[]) {
+    let tableId = table?.id;
     if (table) {
       const request = { baseVersion: table.version, definition: { ...table.definition, rows: next } };
       await api.post('/grade-tables/{table}', { table: table.id }, request).catch((error: unknown) => {
@@ -58,15 +66,16 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
       });
     } else {
       const { interventionId, comparatorId } = analysis?.definition ?? {};
-      await api.post('/grade-tables', {}, { definition: { interventionId, comparatorId, rows: next } });
+      tableId = (await api.post('/grade-tables', {}, { definition: { interventionId, comparatorId, rows: next } })).id;
     }
-    onClose();
+    if (onSaved) onSaved(tableId!, row.id);
+    else onClose();
   }
 
   function chooseAnalysis(chosen?: string) {
     const [pooled, computed] = [analyses, outside].map((items) => items.find(({ id }) => id === chosen));
     const outcome = row.outcome || ((pooled ?? computed)?.definition.name ?? '');
-    change({ analysisId: pooled?.id, outsideResultId: computed?.id, subgroup: undefined, outcome });
+    change({ analysisId: pooled?.id, outsideResultId: computed?.id, term: undefined, subgroup: undefined, outcome });
   }
 
   const save = () => store(withRow(rows, rowToSend(row, analysis && measureOf(analysis.definition)), index));
@@ -85,6 +94,9 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
               value={row.analysisId ?? row.outsideResultId ?? undefined}
               onChange={chooseAnalysis}
             />
+            {outside.some(({ id, definition }) => id === row.outsideResultId && definition.script) && (
+              <TermField synthesis={row.outsideResultId!} term={row.term} onChange={(term) => change({ term })} />
+            )}
             <TextField
               label="Outcome"
               required

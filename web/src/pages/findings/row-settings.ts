@@ -13,12 +13,19 @@ export const hasScale = ({ assumption }: EffectMeasure) => assumption === 'scale
 export function rowToSend(row: StoredRow, measure?: EffectMeasure): StoredRow {
   const { id, outcome, followUp, analysisId, subgroup, risks, scale } = row;
   if (!analysisId) {
-    const { narrative, studyCount, participants, outsideResultId } = row;
-    if (outsideResultId) return { id, outcome, followUp, narrative, outsideResultId };
+    const { narrative, studyCount, participants, outsideResultId, term } = row;
+    if (outsideResultId) return { id, outcome, followUp, narrative, outsideResultId, term };
     return { id, outcome, followUp, narrative, studyCount, participants };
   }
   if (!measure)
-    return { ...row, outsideResultId: undefined, narrative: undefined, studyCount: undefined, participants: undefined };
+    return {
+      ...row,
+      outsideResultId: undefined,
+      term: undefined,
+      narrative: undefined,
+      studyCount: undefined,
+      participants: undefined,
+    };
   return {
     ...{ id, outcome, followUp, analysisId, subgroup, outcomePhrase: row.outcomePhrase },
     ...(hasRisks(measure) && { risks, importantPer1000: row.importantPer1000 }),

@@ -1,5 +1,5 @@
 import { useRef } from 'preact/hooks';
-import { chosenFiles, droppedFiles, type FolderFile } from './folder';
+import { chosenFiles, droppedFiles, type FolderFile } from '../../components/import/folder';
 
 type Props = { disabled: boolean; onFiles: (files: FolderFile[] | Promise<FolderFile[]>) => void };
 

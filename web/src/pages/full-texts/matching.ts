@@ -4,7 +4,7 @@ import { ok, type ProjectApi } from '../../api/project-api';
 import { isUnreadablePdf } from '../../components/viewer/unreadable';
 import { doubtOf, needsWeighing, type Candidate, type Clues, type Doubt } from '../../components/full-texts/clues';
 import { readClues, weighAll } from '../../components/full-texts/compare';
-import type { FolderFile } from './folder';
+import type { FolderFile } from '../../components/import/folder';
 import { sha256Of } from '../../components/full-texts/transfer';
 
 export type Row = FolderFile & {

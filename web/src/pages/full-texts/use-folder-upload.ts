@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { problemOf } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { useAction, useRedraw } from '../../ui/hooks';
-import type { FolderFile } from './folder';
+import type { FolderFile } from '../../components/import/folder';
 import { matchFolder, type Progress, type Row } from './matching';
 import { attachFile } from '../../components/full-texts/transfer';
 import { tracked } from '../../api/commands';

@@ -15,6 +15,7 @@ import { useAction } from '../../ui/hooks';
 import { Card, ErrorNote, Loaded, Note, Page } from '../../ui/layout';
 import { Select } from '../../ui/select';
 import { CheckedDocument, type Outcome } from './checked-document';
+import { ScriptsNote } from './scripts-note';
 
 const library = () => loadLibrary<typeof import('./word-file/library')>('document', 'The reader of Word files');
 
@@ -128,6 +129,7 @@ export function CheckDocumentPage() {
         </p>
       </Card>
       {outcome?.withheld && <Note tone="warn">{outcome.withheld}</Note>}
+      {outcome && <ScriptsNote />}
       {outcome && <CheckedDocument outcome={outcome} />}
     </Page>
   );

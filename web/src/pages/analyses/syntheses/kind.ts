@@ -8,8 +8,14 @@ export type Definition = Schemas['SynthesisDefinition'];
 /** `save` rejects if the server refuses, and otherwise opens the result. */
 export type EditorProps = { stored?: Definition; save: (definition: Definition) => Promise<void>; cancel: () => void };
 
-/** `update` replaces the version that `result` shows. */
-export type ViewProps = { result: Schemas['SynthesisResult']; update: (definition: Definition) => Promise<unknown> };
+export type UpdateOptions = { baseVersion?: number; textReread?: boolean };
+
+export type ViewProps = {
+  result: Schemas['SynthesisResult'];
+  /** By default it replaces the version that `result` shows. */
+  update: (definition: Definition, options?: UpdateOptions) => Promise<unknown>;
+  remove: () => Promise<void>;
+};
 
 export type Kind = {
   member: Exclude<keyof Definition, 'name'>;

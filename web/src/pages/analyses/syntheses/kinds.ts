@@ -2,8 +2,8 @@ import { CountEditor } from '../counts/count-editor';
 import { CountView } from '../counts/count-view';
 import { ThemesEditor } from '../themes/themes-editor';
 import { ThemesView } from '../themes/themes-view';
-import { OutsideEditor } from '../outside/outside-editor';
-import { OutsideView } from '../outside/outside-view';
+import { ScriptEditor } from '../scripts/script-editor';
+import { ScriptView } from '../scripts/script-view';
 import type { Definition, Kind } from './kind';
 
 export const KINDS: Kind[] = [
@@ -24,13 +24,17 @@ export const KINDS: Kind[] = [
     View: ThemesView,
   },
   {
-    member: 'outside',
-    label: 'Outside result',
-    action: 'Add an outside result',
-    hint: 'What another program computes from an export, such as a network meta-analysis.',
-    Editor: OutsideEditor,
-    View: OutsideView,
+    member: 'script',
+    label: 'Your own script',
+    action: 'Use your own script',
+    hint: 'Any method in R or Python, such as a network meta-analysis, or a result from another program.',
+    Editor: ScriptEditor,
+    View: ScriptView,
   },
 ];
 
-export const kindOf = (definition: Definition) => KINDS.find(({ member }) => definition[member]);
+/** An outside result of an earlier release is shown as a script's run. */
+export const isScript = ({ script, outside }: Definition) => Boolean(script ?? outside);
+
+export const kindOf = (definition: Definition) =>
+  KINDS.find(({ member }) => (member === 'script' ? isScript(definition) : definition[member]));

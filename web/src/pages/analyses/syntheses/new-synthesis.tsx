@@ -6,7 +6,7 @@ export function NewSynthesis() {
   const { link, archived } = useProject();
   if (archived) return null;
   return (
-    <Card title="Without pooling">
+    <Card title="Other kinds of result">
       <ul class="list">
         {KINDS.map(({ member, action, hint }) => (
           <li key={member} class="row">

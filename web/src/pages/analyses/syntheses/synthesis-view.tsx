@@ -4,8 +4,8 @@ import { useGet } from '../../../api/query';
 import { Button } from '../../../ui/controls';
 import { useNavigate } from '../../../ui/hooks';
 import { Card, Loaded, Note } from '../../../ui/layout';
-import type { Definition, Synthesis } from './kind';
-import { kindOf } from './kinds';
+import type { Synthesis, ViewProps } from './kind';
+import { isScript, kindOf } from './kinds';
 import { useSynthesisNames } from './use-names';
 
 export function SynthesisView({ synthesis }: { synthesis: Synthesis }) {
@@ -18,15 +18,23 @@ export function SynthesisView({ synthesis }: { synthesis: Synthesis }) {
   const name = definition.name || (result.value?.summary.name ?? listedName);
   const View = kindOf(definition)?.View;
 
-  const update = (baseVersion: number, next: Definition) =>
-    api.post('/syntheses/{synthesis}', ids, { baseVersion, definition: next }).catch(explainStale);
-
   async function remove() {
     // The address of the first synthesis does not change, so that page needs the refresh.
     const refresh = !location.hash.includes(id);
     await api.post('/syntheses/{synthesis}/delete', ids, { baseVersion: version }, { refresh }).catch(explainStale);
     navigate(link('analyses'), 'replace');
   }
+
+  function view(value: ViewProps['result']) {
+    const update: ViewProps['update'] = (next, options) =>
+      api
+        .post('/syntheses/{synthesis}', ids, { baseVersion: value.synthesis.version, definition: next, ...options })
+        .catch(explainStale);
+    return View && <View result={value} update={update} remove={remove} />;
+  }
+
+  // A script has its own heading. If its result cannot be read, it can still be edited or deleted.
+  if (isScript(definition) && (result.value ?? !result.error)) return <Loaded from={result}>{view}</Loaded>;
 
   const actions = !archived && (
     <div class="row tight">
@@ -44,7 +52,7 @@ export function SynthesisView({ synthesis }: { synthesis: Synthesis }) {
         {(value) => (
           <>
             {value.retractions && <Note tone="warn">{value.retractions.text}</Note>}
-            {View && <View result={value} update={(next) => update(value.synthesis.version, next)} />}
+            {view(value)}
           </>
         )}
       </Loaded>

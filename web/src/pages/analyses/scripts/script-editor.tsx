@@ -3,10 +3,10 @@ import { useRestrictionText } from '../../../components/plots/use-restriction-te
 import { Empty, Loaded } from '../../../ui/layout';
 import type { EditorProps } from '../syntheses/kind';
 import { usePublishedForms, type PublishedForm } from '../syntheses/use-published-forms';
-import { OutsideForm } from './outside-form';
-import { withDefaults, type Exportable } from './sources';
+import { exportsOf, type Exportable } from './inputs';
+import { ScriptForm } from './script-form';
 
-export function OutsideEditor(props: EditorProps) {
+export function ScriptEditor(props: EditorProps) {
   const list = useGet('/analyses', {});
   const analyses = list.value?.items ?? [];
   const { nameOf } = useRestrictionText(analyses);
@@ -16,11 +16,9 @@ export function OutsideEditor(props: EditorProps) {
       analyses: analyses.map(({ id, definition }) => [id, nameOf(definition)]),
       forms: forms.map(({ id, name }) => [id, name]),
     };
-    const source = withDefaults({}, exportable);
-    const start = props.stored?.outside ?? (source && { source });
-    if (!start)
-      return <Empty>It is computed from an export, so a stage needs a published extraction form first.</Empty>;
-    return <OutsideForm {...props} start={start} exportable={exportable} />;
+    if (!props.stored && exportsOf(exportable).length === 0)
+      return <Empty>A script reads extracted data, so a stage needs a published extraction form first.</Empty>;
+    return <ScriptForm {...props} exportable={exportable} />;
   }
   return <Loaded from={list}>{() => <Loaded from={published}>{editor}</Loaded>}</Loaded>;
 }
