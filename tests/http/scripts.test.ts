@@ -213,7 +213,8 @@ test('a wrong file is refused with its path and line, at its upload and in a run
     ['tables/a.csv', row(31), 'tables/a.csv, line 1: This file may have at most 30 columns.'],
     ['tables/a.csv', row(2).repeat(502), 'tables/a.csv, line 502: This file may have at most 500 rows'],
     ['values.csv', `term,estimate\n${terms}`, 'values.csv, line 502: This file may have at most 500 rows'],
-    ['values.csv', 'term;estimate\nA;1\n', 'values.csv, line 1: The column “term” is missing.'],
+    ['tables/a.csv', '"a";"b"\n1;2\n', 'tables/a.csv, line 1: Separate the cells with commas'],
+    ['values.csv', 'name,estimate\nA,1\n', 'values.csv, line 1: The column “term” is missing.'],
     ['values.csv', 'term,estimate\nA,1\nB,2\nA ,3\n', 'values.csv, line 4: The term “A” is also on line 2.'],
     [
       'values.csv',

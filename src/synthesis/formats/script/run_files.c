@@ -96,6 +96,11 @@ static const char *size_fault(const struct reader *reader, size_t row_count, siz
                : PRINT(reader->arena, "This file may have at most %zu cells.", limits.cells);
 }
 
+/* Such a file would pass as a table of one column. */
+static bool has_other_delimiter(struct evd_text heading) {
+    return count_of(';', heading) + count_of('\t', heading) > 0;
+}
+
 /* Checks the whole file before anything is allocated for it, and gives the table's size. */
 static struct evd_run_content measure(struct reader reader) {
     struct evd_run_content content = {0};
@@ -107,6 +112,8 @@ static struct evd_run_content measure(struct reader reader) {
         size_t count = 0;
         const char *fault = read_row(&reader, NULL, &count);
         if (fault != NULL) return refused(line, fault);
+        if (is_first && count == 1 && has_other_delimiter(evd_buffer_text(&reader.cell)))
+            return refused(line, "Separate the cells with commas, and not with semicolons or tabs.");
         if (is_first) table->columns.count = count;
         if (count != table->columns.count)
             return refused(line, PRINT(reader.arena, "This row has %zu cell%s, but the headings have %zu.", count,
