@@ -22064,6 +22064,8 @@ paths:
         It refuses an unconfirmed choice in a changed row (`choiceOutdated`), an option that the published form has removed
         (`optionRemoved`), and more events or cases than participants (`tooManyEvents`). A completed stage must be reopened first.
 
+        While the form has `checking`, it also refuses each item that nobody has checked (`unchecked`, with the outcome as `found`).
+
         Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
         - $ref: "#/components/parameters/Project"
@@ -41405,8 +41407,8 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Answered by too few reviewers, being worked on, queried, locked, hidden from the requester, unreadable or
-            in a completed stage.
+          description: Answered by too few reviewers, awaiting a check, being worked on, queried, locked, hidden from the
+            requester, unreadable or in a completed stage.
     ApproveUnanimousRequest:
       type: object
       description: Starts a bulk approval.
@@ -43328,6 +43330,44 @@ components:
           x-max-bytes: 40
           description: Its decimal value.
       additionalProperties: false
+    CheckItem:
+      type: object
+      description: "What one check covers: an outcome with everything under it, the list of outcomes that the form does not
+        list, or another question with its answers and blanks for all arms."
+      required:
+        - question
+        - digest
+      properties:
+        question:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Its id. For an outcome, and for the list of the others, that of the unit which holds outcomes.
+        outcome:
+          type: string
+          maxLength: 80000
+          x-max-bytes: 80000
+          description: A listed outcome's option id, or another outcome's name.
+        listed:
+          type: boolean
+          description: "`outcome` is an option id."
+        instances:
+          type: array
+          maxItems: 30000
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: The ids of the outcome's instances. Left out if the study does not report it.
+        digest:
+          type: string
+          format: uuid
+          description: Of its values and their arms' names, after the corrections of the draft, or else of `saved`. Notes and
+            quotes do not count.
+        checkedBy:
+          type: string
+          format: uuid
+          description: Who checked these same values in the current gold.
     ChecklistItem:
       type: object
       description: An item of PRISMA 2020.
@@ -43967,7 +44007,7 @@ components:
             has an n.
     ComparisonView:
       type: object
-      description: A task's candidates. Only a caller who wrote one of them is told the authors.
+      description: A task's candidates. Only a caller who wrote one of them, or who checks the only one, is told the authors.
       required:
         - task
         - inputEtag
@@ -44044,13 +44084,27 @@ components:
           maxItems: 200
           items:
             $ref: "#/components/schemas/CandidateName"
-          description: Present only with `ownCandidate`. An author without a name is left out.
+          description: Present with `ownCandidate`, and for the only candidate of a form with `checking`. An author without a name
+            is left out.
         presentNames:
           type: array
           maxItems: 30000
           items:
             $ref: "#/components/schemas/PresentName"
           description: Of the outcomes that were renamed.
+        itemsToCheck:
+          type: array
+          maxItems: 20000
+          items:
+            $ref: "#/components/schemas/CheckItem"
+          description: Present while the form has `checking`.
+        draftChecked:
+          type: array
+          maxItems: 20000
+          items:
+            type: string
+            format: uuid
+          description: The digests in the caller's draft.
     CompleteAndDecideRequest:
       type: object
       description: A Complete and a vote in one stage.
@@ -46879,6 +46933,7 @@ components:
         - `noConflict`: The votes on this study do not conflict.
         - `choiceOutdated`: A reviewer's answer changed after this was chosen. Choose again, or confirm the choice.
         - `unresolved`: The candidates differ here. Give an answer or withdraw it.
+        - `unchecked`: Somebody who did not extract the study has yet to check this.
         - `tooManyEvents`: There are more events than participants. Correct a number, or clear it if the paper prints this.
         - `invalidPair`: Pair instances of different candidates, of one unit and under one parent.
         - `optionRemoved`: The form's current version no longer has this option.
@@ -47100,6 +47155,7 @@ components:
         - noConflict
         - choiceOutdated
         - unresolved
+        - unchecked
         - tooManyEvents
         - invalidPair
         - optionRemoved
@@ -47686,6 +47742,13 @@ components:
         consensus:
           type: boolean
           description: One of the study's reviewers reconciled this gold.
+        checkedBy:
+          type: array
+          maxItems: 20000
+          items:
+            type: string
+            format: uuid
+          description: Who checked this gold. Left out unless every answer is checked.
         answers:
           type: array
           maxItems: 10000
@@ -49935,6 +49998,9 @@ components:
         consensus:
           type: boolean
           description: An administrator or reconciler who extracted a study may reconcile it, once all its sessions are completed.
+        checking:
+          type: boolean
+          description: Final answers need a check by somebody who did not extract the study.
         stages:
           type: array
           maxItems: 32
@@ -50055,6 +50121,32 @@ components:
           type: string
           format: uuid
           description: The snapshot whose `correctionReason` explains this value.
+    GoldCheck:
+      type: object
+      description: Somebody who did not extract the study confirmed one item.
+      required:
+        - question
+        - digest
+        - checkedBy
+      properties:
+        question:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: As in the comparison's `itemsToCheck`.
+        outcome:
+          type: string
+          maxLength: 80000
+          x-max-bytes: 80000
+          description: A listed outcome's option id, or another outcome's name.
+        digest:
+          type: string
+          format: uuid
+          description: Of the values that were confirmed.
+        checkedBy:
+          type: string
+          format: uuid
+          description: Who confirmed them.
     GoldCounts:
       type: object
       description: The studies in a gold export by state, and those left out.
@@ -50235,6 +50327,19 @@ components:
           items:
             $ref: "#/components/schemas/PresentName"
           description: Of the outcomes that were renamed.
+        checks:
+          type: array
+          maxItems: 20000
+          items:
+            $ref: "#/components/schemas/GoldCheck"
+          description: Those of its items that are checked.
+        checkedBy:
+          type: array
+          maxItems: 20000
+          items:
+            type: string
+            format: uuid
+          description: Who checked it. Left out unless every item is checked.
     GradeCell:
       type: object
       description: A cell as it is printed.
@@ -60730,6 +60835,21 @@ components:
           x-max-bytes: 2000
           description: "For Complete: why it changes gold answers or overrules all candidates. The checks then do not list those
             answers as `goldDiffers`."
+        checked:
+          type:
+            - array
+            - "null"
+          maxItems: 20000
+          items:
+            type: string
+            format: uuid
+          description: The digests of the comparison's `itemsToCheck` that the caller has confirmed. One that matches nothing is
+            ignored. Refused from a reviewer of the study, and with a personal token. Save keeps them in the draft.
+        leaveUnchecked:
+          type:
+            - boolean
+            - "null"
+          description: Publish although the form has `checking` and some items are unchecked.
       additionalProperties: false
     ReconciliationDraftReceipt:
       type: object
@@ -60775,6 +60895,15 @@ components:
         resolution:
           $ref: "#/components/schemas/ResolutionInputOrNull"
           description: All of the reconciler's decisions so far.
+        checked:
+          type:
+            - array
+            - "null"
+          maxItems: 20000
+          items:
+            type: string
+            format: uuid
+          description: The digests that the caller has confirmed so far. Complete must send them again.
       additionalProperties: false
     RecordExposuresRequest:
       type: object
@@ -65149,6 +65278,9 @@ components:
         consensus:
           type: boolean
           description: They may settle their own differences.
+        checking:
+          type: boolean
+          description: Final answers need a check by somebody who did not extract the study.
         screening:
           $ref: "#/components/schemas/ScreeningProgress"
           description: Absent without criteria, while the stage is not counted, and where blinding hides it.
@@ -65349,6 +65481,12 @@ components:
             - "null"
           description: Next offers the studies that await a second vote before any other, in an order that does not depend on how
             anybody voted. It needs a profile. To turn it off, name it in `clear`.
+        checking:
+          type:
+            - boolean
+            - "null"
+          description: "Whether the form's final answers need a check by somebody who did not extract the study. Left out:
+            unchanged."
       additionalProperties: false
     StageSettingsRequestOrNull:
       type:
@@ -65433,6 +65571,12 @@ components:
             - "null"
           description: Next offers the studies that await a second vote before any other, in an order that does not depend on how
             anybody voted. It needs a profile. To turn it off, name it in `clear`.
+        checking:
+          type:
+            - boolean
+            - "null"
+          description: "Whether the form's final answers need a check by somebody who did not extract the study. Left out:
+            unchanged."
       additionalProperties: false
     StageSetup:
       type: object
@@ -67684,6 +67828,10 @@ components:
         reviewRequested:
           type: boolean
           description: A requested review is outstanding.
+        needsCheck:
+          type: boolean
+          description: It is `reconciled`, but the form asks for checks that its gold lacks. It is listed, and offered to those
+            who did not extract the study.
     TaskViewOrNull:
       type:
         - object
@@ -67750,6 +67898,10 @@ components:
         reviewRequested:
           type: boolean
           description: A requested review is outstanding.
+        needsCheck:
+          type: boolean
+          description: It is `reconciled`, but the form asks for checks that its gold lacks. It is listed, and offered to those
+            who did not extract the study.
     TeamSizeRequest:
       type: object
       description: Who reviews each study.
@@ -67774,6 +67926,12 @@ components:
         consensus:
           type: boolean
           description: They may settle their own differences. Otherwise a third person does.
+        checking:
+          type:
+            - boolean
+            - "null"
+          description: "For forms: whether final answers need a check by somebody who did not extract the study. Left out:
+            unchanged."
       additionalProperties: false
     TemplateSection:
       type: object
