@@ -17,10 +17,11 @@ type Sorting = Schemas['ArmSorting'];
 export type ListedOutcome = { form: string; biasForm?: string; label: string } & Schemas['ListedOutcome'];
 export type Plan = { outcome: ListedOutcome; time: string; measure: Measure; intervention: string; comparator: string };
 
-const measuresFrom = (source: EffectMeasure['source']): Measure[] =>
-  EFFECT_MEASURES.filter((each) => each.source === source && !each.flag).map(({ stored }) => stored);
+const measuresFrom = (source: EffectMeasure['source'], among: readonly EffectMeasure[] = EFFECT_MEASURES): Measure[] =>
+  among.filter((each) => each.source === source && !each.flag).map(({ stored }) => stored);
 
 const OF_MEANS = measuresFrom('continuous');
+const REPORTED = EFFECT_MEASURES.filter(({ isEstimateType }) => isEstimateType);
 
 /** The usual one comes first. */
 const MEASURES_OF: Record<ListedOutcome['type'], Measure[]> = {
@@ -30,7 +31,9 @@ const MEASURES_OF: Record<ListedOutcome['type'], Measure[]> = {
   meanCi: OF_MEANS,
   median: OF_MEANS,
   rate: measuresFrom('rate'),
-  estimate: (['estimate', 'dichotomous', 'rate', 'continuous'] as const).flatMap(measuresFrom),
+  estimate: (['estimate', 'dichotomous', 'rate', 'continuous'] as const).flatMap((source) =>
+    measuresFrom(source, REPORTED),
+  ),
   proportion: measuresFrom('proportion'),
   incidence: measuresFrom('incidence'),
   correlation: measuresFrom('correlation'),
