@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { taskPath } from '../http/support/gold.js';
 import { body } from '../http/support/screening.js';
-import { audit, boxOf, click, failRequests, saveStage, sees } from './browser.js';
+import { audit, boxOf, saveStage, sees } from './browser.js';
 import {
   addExtracted,
   checkingTeam,
@@ -12,7 +12,6 @@ import {
   pressOn,
   startCorrecting,
 } from './checking.js';
-import { clickInMenu } from './comparisons.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 
 setUpStories();
@@ -79,61 +78,6 @@ story('a checker confirms each line with one key, corrects a number and a blank,
   assert.deepEqual(values('participants'), [144, 144, 147, 147, 155, 156]);
 });
 
-story(
-  'no key acts before a scanned page is drawn, a held key counts once, and confirmations outlast a reload',
-  async () => {
-    const { review, ada, ben } = await checkingTeam(daemon);
-    const quotes = { 42: { page: 1, text: '24 pharmacies' } };
-    const path = await addExtracted(review, ada, { pdf: 'tests/console/pdfs/fax.pdf', quotes });
-    const page = await open(ben, '/projects');
-    const { promise: mayLoad, resolve: load } = withResolvers();
-    await page.route(/\/files\/[^/]+\/content/, (route) => mayLoad.then(() => route.continue()));
-    await page.goto(`${daemon.api}/app/#${path}`);
-    await page.locator('.check.current[aria-busy=true]').waitFor();
-    await page.keyboard.press('1');
-    await sees(page, '1 was ignored');
-    await sees(page, '15 left to check');
-    load();
-    await pressOn(page, '1');
-    await page.evaluate('new Promise((resolve) => setTimeout(resolve, 130))');
-    for (let times = 0; times < 4; times++) await page.keyboard.down('1');
-    await page.keyboard.up('1');
-    await sees(page, '13 left to check');
-    await sees(page, 'Draft saved');
-    await page.reload();
-    await sees(page, '13 left to check');
-  },
-);
-
-story(
-  'without a PDF, a correction that cannot be sent confirms nothing, and Finalise unchecked keeps the study listed',
-  async () => {
-    const { review, ada, ben } = await checkingTeam(daemon);
-    const page = await open(ben, await addExtracted(review, ada, {}));
-    await sees(page, 'Without a quote');
-    await audit(page, 'checking-without-pdf');
-    await confirmUpTo(page, 'Asthma control, 6 months, Action plan');
-    await startCorrecting(page);
-    await page.keyboard.type('9');
-    await page.keyboard.press('Escape');
-    await sees(currentLine(page), '1.22');
-    const left = await page.locator('.checks-head h2').innerText();
-    const mend = await failRequests(page, '/task');
-    await startCorrecting(page);
-    await page.keyboard.type('1.23\n');
-    await sees(page, 'Your correction has not reached the server yet');
-    assert.equal(await page.locator('.checks-head h2').innerText(), left);
-    await mend();
-    await click(page, 'Try again');
-    await correctionIsSaved(page);
-    await clickInMenu(page, 'Finalise unchecked');
-    await click(page, 'Save the correction');
-    await sees(page, 'Finalised, not checked');
-    await click(page, 'Check');
-    await sees(page, left);
-  },
-);
-
 story('the stage offers checking, which removes Finalise all and makes invitations offer Resolver', async () => {
   const { review } = await checkingTeam(daemon);
   const page = await open(review.admin, `/projects/${review.project}/stages/${review.stage}`);
@@ -152,8 +96,3 @@ story('the stage offers checking, which removes Finalise all and makes invitatio
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/team`);
   await page.getByRole('checkbox', { name: 'Resolver', checked: true }).first().waitFor();
 });
-
-function withResolvers() {
-  let resolve!: () => void;
-  return { promise: new Promise<void>((done) => (resolve = done)), resolve };
-}

@@ -20,78 +20,43 @@ export class Reconciliation {
     const { task, inputEtag, draftEtag } = comparison;
     this.#client = client;
     this.#path = { project, study: task.studyId, form: task.formId };
-    this.#bases = {
-      generation: task.generation,
-      inputEtag,
-      draftEtag,
-      baseGold: task.goldId,
-      baseVersion: task.versionId,
-    };
+    this.#bases = { generation: task.generation, inputEtag, draftEtag, baseGold: task.goldId, baseVersion: task.versionId };
   }
 
   /** Start the caller's next task of a form. A long search takes several commands; `task` is null only when none is left. */
-  static async next(
-    client: { commands: Commands },
-    path: { project: string; form: string },
-    patience: Patience = {},
-  ): Receipt {
+  static async next(client: { commands: Commands }, path: { project: string; form: string }, patience: Patience = {}): Receipt {
     let query: { resume?: string } = {};
     for (;;) {
-      const result = await client.commands.send(
-        'post',
-        '/v1/projects/{project}/forms/{form}/tasks/next',
-        { path, query },
-        patience,
-      );
+      const result = await client.commands.send('post', '/v1/projects/{project}/forms/{form}/tasks/next', { path, query }, patience);
       if (result.outcome !== 'Done' || !result.receipt.resume) return result;
       query = { resume: result.receipt.resume };
     }
   }
 
-  /** Store the draft and renew the claim; null discards the draft. If it goes unanswered, repeat it unchanged. `checked`: the digests confirmed so far. */
-  async autosave(
-    resolution: Resolution | null,
-    { checked, ...patience }: Patience & { checked?: string[] } = {},
-  ): Promise<Fate> {
+  /**
+   * Store the draft and renew the claim; null discards the draft. If it goes unanswered, repeat it unchanged.
+   * `checked` are the digests that the caller has confirmed so far.
+   */
+  async autosave(resolution: Resolution | null, { checked, ...patience }: Patience & { checked?: string[] } = {}): Promise<Fate> {
     const { generation, draftEtag, baseVersion } = this.#bases;
-    const fate = await attempt(
-      this.#client.wire,
-      {
-        method: 'PUT',
-        path: pathOf(`${TASK}/draft`, this.#path),
-        headers: { 'Content-Type': 'application/json' },
-        body: JSON.stringify({ generation, draftEtag, baseVersion, resolution, ...(checked?.length && { checked }) }),
-      },
-      patience,
-    );
-    if (fate.kind === 'success')
-      this.#bases.draftEtag = (fate.answer.json as Schemas['ReconciliationDraftReceipt']).draftEtag;
+    const fate = await attempt(this.#client.wire, {
+      method: 'PUT', path: pathOf(`${TASK}/draft`, this.#path), headers: { 'Content-Type': 'application/json' },
+      body: JSON.stringify({ generation, draftEtag, baseVersion, resolution, ...(checked?.length && { checked }) }),
+    }, patience);
+    if (fate.kind === 'success') this.#bases.draftEtag = (fate.answer.json as Schemas['ReconciliationDraftReceipt']).draftEtag;
     return fate;
   }
 
   async save(resolution: Resolution): Receipt {
-    const result = await this.#client.commands.send(
-      'post',
-      `${TASK}/save`,
-      { path: this.#path, body: { ...this.#bases, resolution } },
-      this.#intent,
-    );
-    if (result.outcome === 'Done')
-      Object.assign(this.#bases, { baseVersion: result.receipt.task?.versionId, draftEtag: result.receipt.draftEtag });
+    const result = await this.#client.commands.send('post', `${TASK}/save`, { path: this.#path, body: { ...this.#bases, resolution } }, this.#intent);
+    if (result.outcome === 'Done') Object.assign(this.#bases, { baseVersion: result.receipt.task?.versionId, draftEtag: result.receipt.draftEtag });
     return result;
   }
 
-  complete(
-    resolution: Resolution,
-    { completeAnyway = false, checked, leaveUnchecked, ...patience }: Patience & Completion = {},
-  ): Receipt {
+  complete(resolution: Resolution, { completeAnyway = false, checked, leaveUnchecked, ...patience }: Patience & Completion = {}): Receipt {
     const checks = { ...(checked && { checked }), ...(leaveUnchecked && { leaveUnchecked }) };
-    return this.#client.commands.send(
-      'post',
-      `${TASK}/complete`,
-      { path: this.#path, body: { ...this.#bases, resolution, completeAnyway, ...checks } },
-      { ...patience, ...this.#intent },
-    );
+    return this.#client.commands.send('post', `${TASK}/complete`, { path: this.#path, body: { ...this.#bases, resolution, completeAnyway, ...checks } },
+      { ...patience, ...this.#intent });
   }
 
   /** For a front end that sends Complete through a queue of its own. */

@@ -1,0 +1,116 @@
+// Checking with a scan, without a PDF, without a connection, and after two extractions.
+import assert from 'node:assert/strict';
+import { askForChecks } from '../../http/support/checking.js';
+import { taskPath } from '../../http/support/gold.js';
+import { body } from '../../http/support/screening.js';
+import { audit, click, failRequests, sees } from '../browser.js';
+import {
+  addExtracted,
+  checkingTeam,
+  confirmUpTo,
+  correctionIsSaved,
+  currentLine,
+  pressOn,
+  startCorrecting,
+} from '../checking.js';
+import { clickInMenu, comparisonOf } from '../comparisons.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+
+setUpStories();
+
+function withResolvers() {
+  let resolve!: () => void;
+  return { promise: new Promise<void>((done) => (resolve = done)), resolve };
+}
+
+story(
+  'no key acts before a scanned page is drawn, a held key counts once, and confirmations outlast a reload',
+  async () => {
+    const { review, ada, ben } = await checkingTeam(daemon);
+    const quotes = { 42: { page: 1, text: '24 pharmacies' } };
+    const path = await addExtracted(review, ada, { pdf: 'tests/console/pdfs/fax.pdf', quotes });
+    const page = await open(ben, '/projects');
+    const { promise: mayLoad, resolve: load } = withResolvers();
+    await page.route(/\/files\/[^/]+\/content/, (route) => mayLoad.then(() => route.continue()));
+    await page.goto(`${daemon.api}/app/#${path}`);
+    await page.locator('.check.current[aria-busy=true]').waitFor();
+    await page.keyboard.press('1');
+    await sees(page, '1 was ignored');
+    await sees(page, '15 left to check');
+    load();
+    await pressOn(page, '1');
+    await page.evaluate('new Promise((resolve) => setTimeout(resolve, 130))');
+    for (let times = 0; times < 4; times++) await page.keyboard.down('1');
+    await page.keyboard.up('1');
+    await sees(page, '13 left to check');
+    await sees(page, 'Draft saved');
+    await page.reload();
+    await sees(page, '13 left to check');
+  },
+);
+
+story(
+  'without a PDF, a correction that cannot be sent confirms nothing, and Finalise unchecked keeps the study listed',
+  async () => {
+    const { review, ada, ben } = await checkingTeam(daemon);
+    const page = await open(ben, await addExtracted(review, ada, {}));
+    await sees(page, 'Without a quote');
+    await audit(page, 'checking-without-pdf');
+    await confirmUpTo(page, 'Asthma control, 6 months, Action plan');
+    await startCorrecting(page);
+    await page.keyboard.type('9');
+    await page.keyboard.press('Escape');
+    await sees(currentLine(page), '1.22');
+    const left = await page.locator('.checks-head h2').innerText();
+    const mend = await failRequests(page, '/task');
+    await startCorrecting(page);
+    await page.keyboard.type('1.23\n');
+    await sees(page, 'Your correction has not reached the server yet');
+    assert.equal(await page.locator('.checks-head h2').innerText(), left);
+    await mend();
+    await click(page, 'Try again');
+    await correctionIsSaved(page);
+    await clickInMenu(page, 'Finalise unchecked');
+    await click(page, 'Save the correction');
+    await sees(page, 'Finalised, not checked');
+    await click(page, 'Check');
+    await sees(page, left);
+  },
+);
+
+story('a third person checks two extractions once their differences are settled, and an extractor cannot', async () => {
+  const extracted = { arm: 'Action plan', events: 26, n: 147, isArmSize: true, study: { sites: 24 } };
+  const { review, people, show } = await comparisonOf({ Ada: extracted, Ben: { ...extracted, study: { sites: 42 } } });
+  await askForChecks(review, { reviewers: 2, consensus: true });
+  const own = await show(people[0]!);
+  await sees(own, 'a colleague has to check it');
+  assert.ok(await own.getByRole('button', { name: 'Finalise', exact: true }).isDisabled());
+  await click(own, 'Leave for later');
+  await sees(own, 'An action plan');
+
+  const page = await show(review.admin);
+  await click(page, 'Check the answers');
+  await sees(page, 'Choose the final answer');
+  await page.locator('button.candidate', { hasText: '24' }).click();
+  await click(page, 'Check the answers');
+  await sees(page, 'Extracted by 2 reviewers');
+  await confirmUpTo(page, 'Funder');
+
+  // An arm's n is in its results too, so correcting it reopens their rows.
+  await page.locator('.checks-fold').click();
+  await page.locator('button.check', { hasText: 'Action plan: 147' }).click();
+  await startCorrecting(page);
+  await page.keyboard.type('148\n');
+  await correctionIsSaved(page);
+  assert.deepEqual(
+    (await confirmUpTo(page)).filter((name) => name.startsWith('Exacerbations')),
+    ['Exacerbations, 3 months, Action plan', 'Exacerbations, 6 months, Action plan'],
+  );
+  await click(page, 'Finalise › Save the correction');
+  await sees(page, 'No extractions are waiting');
+  const { answers, checkedBy } = await body(review.admin.get(`${taskPath(review)}/gold`));
+  assert.deepEqual(
+    [checkedBy, answers.filter(({ value }: { value: unknown }) => value === 148).length],
+    [[review.admin.id], 3],
+  );
+});
