@@ -92,7 +92,7 @@ export async function checkingTeam(daemon: Daemon, questions = QUESTIONS) {
   return { review, ada, ben };
 }
 
-type Extraction = { pdf?: string; answers?: Answers; quotes?: Record<string, Quoted>; title?: string };
+type Extraction = { pdf?: string; answers?: Answers; quotes?: Partial<Record<string, Quoted>>; title?: string };
 
 /** Adds a study that `person` has extracted, and returns the address of its comparison. Without a PDF it has no quotes. */
 export async function addExtracted(

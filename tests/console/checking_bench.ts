@@ -85,7 +85,7 @@ try {
     for (let keys = 1; keys < cells.length; keys++) {
       await page.waitForTimeout(READING_MS);
       await page.keyboard.press('1');
-      await page.waitForFunction(`costs.length === ${keys}`, undefined, { polling: 250 });
+      while ((await page.evaluate<number>('costs.length')) < keys) await page.waitForTimeout(250);
     }
     costs.push(...(await page.evaluate<Cost[]>('costs')));
     await page.context().close();

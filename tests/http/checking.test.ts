@@ -5,10 +5,11 @@ import type { Caller, Schemas } from './support/caller.js';
 import { askForChecks, check, checkAll, namesOf, openItems } from './support/checking.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
-import { approve, start } from './support/gold.js';
+import { approve, start, taskPath } from './support/gold.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { operate } from './support/merging.js';
 import { exported, flatten } from './support/results.js';
+import { estimatesOf, importFile, revManFile } from './support/revman.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { Standing, trial } from './support/standing.js';
@@ -158,6 +159,21 @@ test('a checker who then extracts the study is no checker of it, and not indepen
   );
   assert.equal((await gold(review, path)).checks, undefined);
   assert.match(await collection(review), /by two reviewers \(3 studies\).*worked independently \(2 studies\)/);
+});
+
+test('an imported study joins the list, and is checked without a change of its total', async () => {
+  const { review, results } = await importFile(daemon, revManFile([{ drug: 'Aspirin', rows: { Abbott: [10, 20] } }]));
+  const before = estimatesOf(await results());
+  await askForChecks(review);
+  const cleo = await review.member('reconciler');
+  const { items }: Schemas['TaskPage'] = await body(cleo.get(`${review.path}/forms/${review.form}/tasks`));
+  assert.equal(items.length, 1);
+  await check(cleo, taskPath(review, items[0]!.studyId));
+  assert.deepEqual(estimatesOf(await results()), before);
+  const text = await collection(review);
+  assert.match(text, /A person who had not extracted the study checked every final answer \(1 study\)/);
+  assert.doesNotMatch(text, /One reviewer extracted|We revised/);
+  await verified(review);
 });
 
 test('checks need a form that asks for them, and that needs the activated level', async (context) => {

@@ -77,11 +77,11 @@ else
     const { review, ada, ben } = await checkingTeam(daemon, QUESTIONS);
     const paths: string[] = [];
     for (const { file, typed, quotes } of TRIALS) {
-      const extraction = { title: file, pdf: join(papers, file), answers: answersOf(typed), quotes: quotes as {} };
+      const extraction = { title: file, pdf: join(papers, file), answers: answersOf(typed), quotes };
       paths.push(await addExtracted(review, ada, extraction));
     }
     const page = await open(ben, paths[0]!);
-    for (const _ of TRIALS) {
+    for (let left = TRIALS.length; left > 0; left--) {
       await currentLine(page).waitFor();
       const { file, fixes } = TRIALS[paths.findIndex((path) => page.url().endsWith(path))]!;
       while ((await currentLine(page).count()) > 0) {
