@@ -1,16 +1,14 @@
-// Each starter runs as it is downloaded, and the daemon accepts its output as up to date. script_runs.test.ts has the diagnostic one.
+// Each starter runs as it is downloaded, and the daemon accepts its output as up to date. script_runs.test.ts has the others.
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import type { Schemas } from '../http/support/caller.js';
 import { Daemon } from '../http/support/daemon.js';
 import type { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { correct, OwnScript, uploaded } from '../http/support/scripts.js';
-import { metaRscript, needsMeta, R, skip } from './r.js';
+import { OwnScript, uploaded } from '../http/support/scripts.js';
+import { R, skip } from './r.js';
 import { Folder } from './script_folder.js';
 import { smokingReview } from './smoking.js';
-
-const META = metaRscript();
 
 let daemon: Daemon;
 before(async () => (daemon = await Daemon.start()));
@@ -28,7 +26,7 @@ async function create(review: Review, starter: Script['starter'], input: Omit<Sc
     assert.equal(state.outdated, false);
     return state;
   }
-  return { state: script.state, run };
+  return { run };
 }
 
 function numbersOf({ values }: Schemas['ScriptResult'], wanted: string): string {
@@ -89,23 +87,3 @@ describe('the starters on the rows of an analysis', { skip, concurrency: 2 }, ()
     );
   });
 });
-
-test(
-  'the network follows a correction of the one study that is named',
-  { skip: skip || needsMeta(META).skip },
-  async () => {
-    const { review, studies, analysisId } = await smokingReview(daemon);
-    const network = await create(review, 'network', { export: 'network', analysisId });
-    const pairwise = await create(review, 'blank', { export: 'rows', analysisId });
-    const [first] = await Promise.all([network.run(META), pairwise.run()]);
-    assert.equal(numbersOf(first, 'Group counselling v No contact'), '2.4653 1.1003 5.5234');
-    assert.equal(numbersOf(first, 'Individual counselling v No contact'), '2.0822 1.3557 3.1979');
-    assert.deepEqual(first.tables[0]!.rows.at(-1)!.cells.slice(0, 2), ['No contact', '2.47 (1.10 to 5.52)']);
-
-    await correct(review, studies.get('Cottraux 1983')!, 'events', 10, 20);
-    const { outdated, inputs } = await network.state();
-    assert.deepEqual([outdated, inputs[0]!.changes.map(({ label }) => label)], [true, ['Cottraux 1983']]);
-    assert.equal((await pairwise.state()).outdated, false);
-    assert.equal(numbersOf(await network.run(META), 'Group counselling v No contact'), '2.9617 1.3485 6.5044');
-  },
-);
