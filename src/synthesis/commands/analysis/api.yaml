@@ -169,7 +169,7 @@ operations:
       `TE` is the effect of `treat1` against `treat2`, and a ratio is its natural logarithm. `note` says why it is empty.
       So that a study's effects add up, all its arms get the 0.5 for a zero cell, an SMD uses the pooled SD of all arms, and Peto's
       odds ratios become ordinary ones. A study whose effects still differ by over 0.001 has none.
-      See docs/guide/without-pooling.md#a-result-from-another-program.
+      See docs/guide/own-script.md.
     response: "studlab,treat1,treat2,TE,seTE,sm\r\n"
   ExportAnalysisMethods:
     tag: Analyses
