@@ -136,7 +136,7 @@ test('a control in another experiment counts only if a person picks it', async (
 test('what cannot be pooled is listed: codes, errors of 0, modes, medians, IQRs and contradictions', async () => {
   const changes = [
     {},
-    { NumberOfAnimals: 999 },
+    { NumberOfAnimals: '999.0' },
     { OutcomeError: 0 },
     { OutcomeAverageType: 'Mode' },
     { OutcomeAverageType: 'Median', ErrorType: 'IQR' },
@@ -229,6 +229,21 @@ for (const [format, lines] of Object.entries(SCREENING))
       ['include', 'include', 'include', 'exclude'],
     );
   });
+
+test('a load names the cause if the export has no citations, or the form no outcome tables', async () => {
+  const review = await Review.ready(daemon, 1);
+  const screening = await Screening.add(review, { agreement: { mode: 'dual' } }, { source: 'external' });
+  const form = await External.ofForm(review);
+  const mine = [`member=Ada=${review.admin.id}`, 'member=Bo=ignore'];
+  const reply = async (stage: External, text: string, ...more: string[]) =>
+    (await review.admin.finish(stage.loadPath(...mine, ...more), fileOf(text))).text;
+  const votes =
+    'StudyId,SystematicSearchId,InvestigatorName,ScreeningDecision,ScreeningStatus\n1,search,Ada,Included,Excluded';
+  const external = new External(review, screening.stage);
+  assert.match(await reply(external, votes), /Export it again with the bibliographic data/);
+  assert.match(await reply(external, votes, 'importMissing=true'), /Export it again with the bibliographic data/);
+  assert.match(await reply(form, syrfFile(twoDoses(LUND))), /needs a stage whose published form has outcome tables/);
+});
 
 const anhedonia = testData('syrf');
 

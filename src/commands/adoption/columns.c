@@ -181,6 +181,7 @@ void evd_load_columns_read_syrf(const struct evd_call *call, struct evd_load_col
         column_named(*columns, "CohortId") != NULL && column_named(*columns, "GreaterIsWorse") != NULL;
     if (decisions == NULL || column_named(*columns, "SystematicSearchId;ScreeningStatus") == NULL) return;
     decisions->is_list = true;
+    columns->lack_citations = column_named(*columns, "Title;Doi") == NULL;
     read_as(call, *columns, decisions, EVD_LOAD_DECISION);
     read_as(call, *columns, column_named(*columns, "StudyId"), EVD_LOAD_EXTERNAL_ID);
     read_as(call, *columns, column_named(*columns, "InvestigatorName;InvestigatorNames"), EVD_LOAD_REVIEWER);

@@ -27,10 +27,14 @@ struct evd_load_column {
     bool is_list;      /* its decisions are joined by semicolons, in the order of the row's reviewers */
 };
 
+#define EVD_LOAD_SYRF_WITHOUT_CITATIONS                                                                                \
+    "The file names its studies only by SyRF’s ids. Export it again with the bibliographic data."
+
 struct evd_load_columns {
     struct evd_load_column *items;
     size_t count;
     bool are_syrf_results;
+    bool lack_citations; /* SyRF's screening export has only its own ids */
 };
 
 /** For parse: Malformed unless every `column`, `member` and `coding` parameter is well formed. */

@@ -39,6 +39,10 @@ static void open_file(struct evd_load *load) {
     bool has_ids = evd_load_column_find(load->columns, EVD_LOAD_STUDY_ID, evd_uuid_nil()) < load->columns.count;
     const bool is_results = evd_load_results_open(load);
     load->references.refusal = is_results ? load->file.refusal : evd_load_codes_read(load);
+    if (load->columns.lack_citations)
+        load->references.refusal = evd_file_refusal(
+            load->call, &(struct evd_table_refusal){.code = EVD_ERROR_NO_KNOWN_COLUMN,
+                                                    .message = EVD_TEXT(EVD_LOAD_SYRF_WITHOUT_CITATIONS)});
     if (!is_results && load->file.table != NULL && load->form != NULL && !has_ids && !has_titles_or_identifiers(load))
         (void)evd_load_results_open_names(load);
     load->references.reader = NULL; /* validation opens its own, with the same options */

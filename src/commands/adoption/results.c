@@ -390,9 +390,22 @@ static void report_unused_answers(struct evd_load *load, const bool *is_used) {
     }
 }
 
+/* By its columns, SyRF's results would be refused row by row, and for no reason that helps. */
+static bool refuse_misplaced_syrf(struct evd_load *load) {
+    const struct evd_table_refusal refusal = {
+        .code = EVD_ERROR_UNUSABLE_COLUMN,
+        .message = EVD_TEXT("SyRF’s quantitative export needs a stage whose published form has outcome tables. Add "
+                            "those, or start a project from the file.")};
+    if (!load->columns.are_syrf_results || (load->form != NULL && takes_results(load->form)) ||
+        evd_call_argument(load->call, &evd_parameter_load_column).count > 0)
+        return false;
+    load->file.refusal = evd_file_refusal(load->call, &refusal);
+    return true;
+}
+
 bool evd_load_results_open(struct evd_load *load) {
     struct evd_call *call = load->call;
-    if (!evd_load_may_be_results(load)) return false;
+    if (!evd_load_may_be_results(load)) return refuse_misplaced_syrf(load);
     struct evd_review_file file = file_of(load, false);
     struct evd_table_refusal refusal; /* set if there is no review */
     struct evd_errors *errors = EVD_NEW(call->arena, struct evd_errors);

@@ -410,6 +410,7 @@ static bool take_found(const struct parser *parser, const struct evd_study *cite
 static void reject_unmatched(const struct parser *parser, const struct evd_study *cited, struct evd_text name) {
     enum { NAME_BYTES = 200 };
     struct evd_bulk_problem *problem = reject(parser, SIZE_MAX, EVD_ERROR_UNMATCHED_ROW);
+    if (parser->load->columns.lack_citations) problem->message = EVD_TEXT(EVD_LOAD_SYRF_WITHOUT_CITATIONS);
     if (name.size_bytes == 0) return;
     problem->title = evd_text_copy(parser->arena, evd_text_cut(name, NAME_BYTES));
     problem->message =

@@ -9,7 +9,7 @@ bool evd_load_is_known(const void *context, struct evd_text name) {
     const struct evd_reference_options *options = &load->references.options;
     for (size_t i = 0; i < options->mapping_count; i++)
         if (evd_text_equal_ignoring_case(evd_text_trim(options->mappings[i].column), name)) return true;
-    return evd_cell_is(name, "title;doi;pmid;customId") ||
+    return evd_cell_is(name, "title;doi;pmid;customId;SystematicSearchId;ScreeningStatus;CohortId") ||
            evd_load_column_of(call, load->form, name).target != EVD_LOAD_IGNORE;
 }
 

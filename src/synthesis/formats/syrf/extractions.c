@@ -192,7 +192,7 @@ static struct evd_study_row reference_of(const struct evd_syrf *syrf, const stru
     int64_t year = 0;
     if (reference.journal.size_bytes == 0)
         reference.journal = cited(syrf, row, EVD_SYRF_SHORT_JOURNAL, EVD_LIMIT_NAME_BYTES);
-    if (evd_text_to_i64(evd_syrf_cell(syrf, row, EVD_SYRF_YEAR), &year) && year > 0 && year <= LAST_YEAR)
+    if (evd_text_to_i64(until(evd_syrf_cell(syrf, row, EVD_SYRF_YEAR), "."), &year) && year > 0 && year <= LAST_YEAR)
         reference.year = year;
     return reference;
 }

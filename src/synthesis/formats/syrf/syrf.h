@@ -15,6 +15,8 @@
 #include "evidenced/synthesis/domain/imported/cohorts.h"
 #include "synthesis/formats/sheets/sheets.h"
 
+#include <math.h>
+
 enum evd_syrf_field {
 #define EVD_SYRF_FIELD(name, headings, is_required) EVD_SYRF_##name,
 #include "synthesis/formats/syrf/fields.def"
@@ -85,8 +87,11 @@ static inline bool evd_syrf_is_false(struct evd_text text) {
     return is_listed(text, "false|no|0");
 }
 
+/** By its value, because a script may write 999.0. */
 static inline bool evd_syrf_is_missing_code(struct evd_text text) {
-    return is_listed(text, "999|9999|-999");
+    const bool may_be = count_char(head(text, 6), '9') >= 3 && span(text, "0123456789.eE+-") == text.size_bytes;
+    const double value = may_be ? fabs(evd_sheet_double(text)) : 0;
+    return value == 999 || value == 9999;
 }
 
 /* table.c */

@@ -62,17 +62,16 @@ bool evd_syrf_detect(const struct evd_review_file *file, struct evd_arena *arena
 /* A team's question may have the heading of a field. It then follows the citation, and precedes the results. */
 static void find_columns(struct evd_syrf *syrf) {
     const struct evd_table_header *header = syrf->header;
-    bool is_past_citation = false;
     for (size_t field = 0; field < EVD_SYRF_FIELDS; field++)
         syrf->columns[field] = EVD_IMPORTED_NONE;
     for (size_t i = 0; i < header->count; i++) {
         const size_t field = field_of(header->names[i]);
         if (field == EVD_SYRF_FIELDS) continue;
         if (field < EVD_SYRF_ENTERED && syrf->columns[field] != EVD_IMPORTED_NONE) continue;
-        if (field == EVD_SYRF_YEAR && is_past_citation && syrf->columns[EVD_SYRF_TITLE] == EVD_IMPORTED_NONE) continue;
         syrf->columns[field] = i;
-        is_past_citation |= field >= EVD_SYRF_ADDED;
     }
+    if (syrf->columns[EVD_SYRF_TITLE] == EVD_IMPORTED_NONE && syrf->columns[EVD_SYRF_AUTHORS] == EVD_IMPORTED_NONE)
+        syrf->columns[EVD_SYRF_YEAR] = EVD_IMPORTED_NONE;
     for (size_t i = 0; i < header->count; i++) {
         const size_t field = field_of(header->names[i]);
         /* R writes its row numbers without a heading. */
