@@ -176,6 +176,15 @@ test('an export that is cut off, empty or without a column is refused with its c
   );
 });
 
+test('the preview says when the outcomes would need more analyses than a project holds', async () => {
+  const labels = Array.from({ length: 101 }, (_, at) => `Protein ${at}`);
+  const report = await preview(
+    syrfFile(labels.flatMap((label) => twoDoses({ ...LUND, OutcomeId: label, OutcomeLabel: label }))),
+  );
+  assert.equal(report.analyses.length, 200);
+  assert.match(reasonsIn(report), /A project holds 200/);
+});
+
 test('a later export is loaded into the review, as one member’s work', async () => {
   const { review, get } = await importFile(daemon, syrfFile(twoDoses(LUND)));
   const external = await External.ofForm(review);

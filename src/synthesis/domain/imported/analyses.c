@@ -506,7 +506,7 @@ void evd_imported_analyses_plan(struct evd_imported_project *project, const stru
         }
         name_comparisons(&proposals, arena);
         order_as_in_file(review, &proposals);
-        if (review->comparison_count > 0) evd_imported_keep_comparisons(review, &proposals, arena);
+        if (review->comparison_count > 0) evd_imported_keep_comparisons(project, &proposals, arena);
     }
     if (review->analysis_count == 0) list_unanalysed(project, proposals.proposals.count > 0, arena);
     project->plan.sorting->version = 1;

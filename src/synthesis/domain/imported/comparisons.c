@@ -25,9 +25,15 @@ static void settle_direction(const struct evd_imported_review *review, struct ev
         definition->better = evd_name_of((int)better);
 }
 
-void evd_imported_keep_comparisons(const struct evd_imported_review *review, struct evd_analysis_proposals *proposals,
+void evd_imported_keep_comparisons(struct evd_imported_project *project, struct evd_analysis_proposals *proposals,
                                    struct evd_arena *arena) {
+    const struct evd_imported_review *review = project->review;
     const size_t count = proposals->proposals.count;
+    const struct evd_imported_omission limit = {
+        .where = EVD_TEXT("The analyses"),
+        .reason = EVD_TEXT("A project holds 200, so some outcomes with the fewest studies have none. Their results are "
+                           "imported. Group the outcomes to pool them.")};
+    if (count == EVD_LIMIT_ANALYSES) evd_imported_project_omit(project, limit, arena);
     struct evd_analysis_proposal *kept = EVD_NEW_ARRAY(arena, struct evd_analysis_proposal, count);
     size_t kept_count = 0;
     for (size_t at = 0; at < review->comparison_count; at++) {

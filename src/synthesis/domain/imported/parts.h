@@ -42,7 +42,7 @@ void evd_imported_convert_counts(const struct evd_imported_review *review, struc
 
 /** Keeps the proposals of the review's `comparisons`, in their order, and names them. The first that has any is main.
  */
-void evd_imported_keep_comparisons(const struct evd_imported_review *review, struct evd_analysis_proposals *proposals,
+void evd_imported_keep_comparisons(struct evd_imported_project *project, struct evd_analysis_proposals *proposals,
                                    struct evd_arena *arena);
 
 /** Makes it an analysis of calculated changes, if a person chose that for its outcome. */
