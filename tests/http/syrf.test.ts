@@ -185,6 +185,13 @@ test('the preview says when the outcomes would need more analyses than a project
   assert.match(reasonsIn(report), /A project holds 200/);
 });
 
+test('before an upgrade is activated, no arm names a sham', async (t) => {
+  const held = await Daemon.start({ activation: 'hold' });
+  t.after(() => held.done());
+  const results = await (await importFile(held, syrfFile(twoDoses(LUND)))).results();
+  assert.deepEqual(results.map(effectsOf), [['-1.3350', '-2.3706']]);
+});
+
 test('a later export is loaded into the review, as one member’s work', async () => {
   const { review, get } = await importFile(daemon, syrfFile(twoDoses(LUND)));
   const external = await External.ofForm(review);

@@ -69,6 +69,13 @@ struct evd_outcome evd_review_source_parse(struct evd_call *call) {
     return outcome;
 }
 
+/* Until the activation, the last release shares the store, and it knows no shams. */
+static void forget_shams(struct evd_imported_review *review) {
+    for (size_t at = 0; at < review->study_count; at++)
+        for (size_t i = 0; i < review->studies[at].arm_count; i++)
+            review->studies[at].arms[i].has_sham = false;
+}
+
 static struct evd_outcome read_review(struct evd_call *call, const struct evd_review_source *source,
                                       struct evd_arena *arena, struct evd_arena *scratch,
                                       struct evd_imported_review *ret_review) {
@@ -98,6 +105,7 @@ static struct evd_outcome read_review(struct evd_call *call, const struct evd_re
                                                          : evd_result_sheets_read(&file, arena, ret_review, &refusal);
     if (!is_read && refusal.code == EVD_ERROR_INVALID_UTF8) return evd_file_refusal(call, &refusal);
     if (!is_read) return evd_table_refusal_malformed(&refusal, call->arena);
+    if (evd_call_level(call) < EVD_LEVEL_SAFE_DEFAULTS) forget_shams(ret_review);
     evd_imported_scope_ask(ret_review, file.choices, file.choice_count, arena);
     return evd_ok();
 }

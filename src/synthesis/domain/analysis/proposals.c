@@ -34,9 +34,9 @@ struct group {
 struct survey {
     const struct evd_review_methods *methods;
     struct evd_sorted_names names;
-    struct evd_sorted_arms arms;
-    struct evd_uuid_map followed_up;   /* the outcomes that have a result after the baseline */
-    struct evd_name_tally comparisons; /* named by their outcomes, each with a group */
+    struct evd_sorted_arms arms, stored_arms; /* with and without the suggestions */
+    struct evd_uuid_map followed_up;          /* the outcomes that have a result after the baseline */
+    struct evd_name_tally comparisons;        /* named by their outcomes, each with a group */
     struct evd_arena *arena;
 };
 
@@ -131,6 +131,14 @@ static void find_follow_ups(struct survey *survey, const struct evd_study_data *
     }
 }
 
+/* A control against its sham is the effect of the disease model. It is proposed once the review has grouped the sham.
+ */
+static bool shows_model(const struct survey *survey, const struct evd_study_data *study,
+                        const struct evd_study_arm *arm, const struct evd_study_arm *other) {
+    return arm->is_control && other == arm->sham &&
+           evd_study_arm_assignment(&survey->stored_arms, study->id, other) != NULL;
+}
+
 static void add_comparisons(struct survey *survey, const struct evd_form_data *form, const struct evd_study_data *study,
                             const struct evd_study_result *result) {
     const struct evd_study_arm *arm = result->arm;
@@ -144,7 +152,7 @@ static void add_comparisons(struct survey *survey, const struct evd_form_data *f
     }
     assert(arm != NULL);
     for (const struct evd_study_arm *other = study->arms; other < study->arms + study->arm_count; other++)
-        if (evd_study_arm_has_control(arm, other) || (arm->is_control && other == arm->sham))
+        if (evd_study_arm_has_control(arm, other) || shows_model(survey, study, arm, other))
             add_comparison(survey, form, study, result, other);
 }
 
@@ -367,6 +375,7 @@ static struct survey survey_of(const struct evd_analysis_plan *plan, const struc
                                struct evd_analysis_proposals *view, struct evd_arena *arena) {
     struct survey survey = {
         .methods = evd_review_methods_of(plan), .arms = evd_sorted_arms_of(plan, view->sorting, arena), .arena = arena};
+    survey.stored_arms = evd_sorted_arms_of(plan, plan->sorting, arena);
     assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS);
     evd_uuid_map_init(&survey.followed_up, arena, EVD_LIMIT_ANALYSES);
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next) {
