@@ -76,7 +76,7 @@ enums:
 types:
   start_model_run_request:
     description: The model and its instructions.
-    members: {profileVersion: The published version of the stage's criteria., model: The model's name., origin: "The endpoint's scheme, host and port.", prompt: All that the model gets besides the study.}
+    members: {profileVersion: The published version of the stage's criteria., model: The model's name., origin: "The endpoint's scheme, host and port.", prompt: All that the model gets besides the study., temperatureZero: Every request sets the temperature to 0. The supplement says so.}
   reading_input:
     description: An answer or a failure.
     members: {studyId: The study., model: The model's name as the endpoint returned it., answer: The answer., reason: The model's reason., sentence: "The number of the sentence that it rests on, from 1. 0 means none.", failure: Why there is no answer., tokens: The tokens of the request and the reply.}
@@ -90,7 +90,7 @@ types:
     description: The readings were stored.
   model_run_view:
     description: One model with one prompt.
-    members: {id: The run., stageId: The stage., profileVersion: The version of the criteria., model: The model's name as requested., origin: The endpoint's origin., prompt: The prompt., startedBy: Who started it., startedAt: When it started.}
+    members: {id: The run., stageId: The stage., profileVersion: The version of the criteria., model: The model's name as requested., origin: The endpoint's origin., prompt: The prompt., temperatureZero: Every request sets the temperature to 0., startedBy: Who started it., startedAt: When it started.}
   model_run_page:
     description: A page of runs.
     members: {items: The runs.}

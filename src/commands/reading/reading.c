@@ -76,6 +76,7 @@ static void start_derive(struct evd_call *call) {
                                 .model = evd_text_trim(request->model),
                                 .origin = request->origin,
                                 .prompt = request->prompt,
+                                .is_temperature_zero = request->is_temperature_zero,
                                 .started_by = call->caller,
                                 .started_at = call->now_ms};
     EVD_INSERT_RECORD(call, model_run, &run);

@@ -14,6 +14,7 @@ static struct evd_model_run_view view_of(const struct evd_model_run *run) {
                                        .model = run->model,
                                        .origin = run->origin,
                                        .prompt = run->prompt,
+                                       .is_temperature_zero = run->is_temperature_zero,
                                        .started_by = run->started_by,
                                        .started_at = run->started_at};
 }

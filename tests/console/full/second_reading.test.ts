@@ -1,7 +1,7 @@
 // A language model reads the decided abstracts again, and a person looks once more where it differs.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { askModel } from '../../../web/src/pages/screening/second-reading/ask-model.js';
+import { askModel, testConnection } from '../../../web/src/pages/screening/second-reading/ask-model.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
 import { readAll, startRun } from '../../http/support/second_reading.js';
@@ -18,17 +18,51 @@ const model = await mockModel((...request) => respond(...request));
 after(model.close);
 setUpStories(async () => ({ 'model-origins': model.origin }));
 
+const askingWith = (pauses: number[] = []) => ({
+  endpoint: { origin: model.origin, path: '/v1', key: KEY },
+  instructions: { model: 'small', prompt: 'x'.repeat(600) },
+  signal: new AbortController().signal,
+  pause: async (ms: number) => void pauses.push(ms),
+});
+
 /** The last reply is repeated. */
 function ask(replies: Reply[], pauses: number[] = [], sentences = ['One.']) {
   respond = () => (replies.length > 1 ? replies.shift() : replies[0])!;
-  const asking = {
-    endpoint: { origin: model.origin, path: '/v1', key: KEY },
-    instructions: { model: 'small', prompt: 'x'.repeat(600) },
-    signal: new AbortController().signal,
-    pause: async (ms: number) => void pauses.push(ms),
-  };
-  return askModel(asking, { studyId: 'a', title: 'A', sentences });
+  return askModel(askingWith(pauses), { studyId: 'a', title: 'A', sentences });
 }
+
+test("a service's own fault is never stored as a record's", async () => {
+  const limited = { json: { error: { code: 429, message: 'Too many requests.' } } };
+  const pauses: number[] = [];
+  assert.equal((await ask([limited, completion(ANSWER)], pauses)).answer, 'exclude');
+  assert.deepEqual(pauses, [1000]);
+  const faults: [Reply, RegExp][] = [
+    [limited, /limits your requests.*“Too many requests\.”/],
+    [{ json: '<html>Sign in</html>' }, /no sign-in page/],
+    [{ json: null }, /did not respond as a model does/],
+    [completion('', { finish_reason: 'error' }), /did not respond as a model does/],
+    [{ status: 400, json: [{ error: { message: 'API key not valid.' } }] }, /error 400\. It said: “API key not/],
+    [{ status: 402, json: { error: { message: 'Insufficient Balance' } } }, /“Insufficient Balance”/],
+    [{ status: 404, json: { message: 'No such model.' } }, /“No such model\.”/],
+  ];
+  for (const [reply, advice] of faults) await assert.rejects(ask([reply]), advice);
+  respond = () => new Promise(() => {});
+  await assert.rejects(testConnection({ ...askingWith(), timeoutMs: 1 }, false), /took too long/);
+});
+
+test('the test of the connection keeps the settings that are accepted, and needs an answer', async () => {
+  async function accepted(refused: string[], hasBegun = false) {
+    respond = (sent) => (refused.some((name) => name in sent) ? { status: 400, json: {} } : completion(ANSWER));
+    const { endpoint, instructions } = await testConnection(askingWith(), hasBegun);
+    return [!endpoint.refusesSchema, !!instructions.temperatureZero];
+  }
+  assert.deepEqual(await accepted([]), [true, true]);
+  assert.deepEqual(await accepted(['response_format']), [false, true]);
+  assert.deepEqual(await accepted(['temperature']), [true, false]);
+  assert.deepEqual(await accepted([], true), [true, false]);
+  respond = () => completion('I would exclude it.');
+  await assert.rejects(testConnection(askingWith(), false), /not in the form/);
+});
 
 test('each reply is an answer or a named failure', async () => {
   const cases: [Reply, string][] = [
@@ -37,8 +71,13 @@ test('each reply is an answer or a named failure', async () => {
     [completion({ ...ANSWER, sentence: 2 }), 'invalid'],
     [completion({ ...ANSWER, answer: 'maybe' }), 'invalid'],
     [completion('I would exclude it.'), 'invalid'],
-    [{ json: null }, 'invalid'],
-    [completion(ANSWER, { finish_reason: 'tool_calls' }), 'invalid'],
+    [completion(ANSWER, { finish_reason: 'eos' }), 'exclude'],
+    [completion(`<thought>It wants {reason, answer}.</thought>${JSON.stringify(ANSWER)}`), 'exclude'],
+    [
+      completion('', { message: { content: [{ type: 'thinking' }, { type: 'text', text: JSON.stringify(ANSWER) }] } }),
+      'exclude',
+    ],
+    [completion(ANSWER, { finish_reason: 'tool_calls', message: { content: null } }), 'invalid'],
     [completion(ANSWER, { finish_reason: 'length' }), 'tooLong'],
     [completion(ANSWER, {}, 100), 'tooLong'],
     [{ status: 400, json: { error: { code: 400, type: 'exceed_context_size_error' } } }, 'tooLong'],
@@ -135,7 +174,8 @@ story('a pilot, a closed tab, the rest, one reversal, and the paper', async () =
     .filter((each) => each.model === 'small')
     .map((each) => JSON.stringify(each).replace(/part \d+/, ''));
   assert.equal(new Set(shapes).size, 2, 'the invented record, and all others');
-  assert.deepEqual(Object.keys(sent[0]!), ['model', 'messages', 'response_format']);
+  assert.deepEqual(Object.keys(sent[0]!), ['model', 'messages', 'temperature', 'response_format']);
+  assert.match((await ada.get(`${review.path}/exports/manuscript.md`)).text, /at a time, at temperature 0:/);
   assert.ok(!shapes.join().includes(NOTE));
 
   await click(page, 'Go through these 8');

@@ -4,12 +4,13 @@ import { withoutMarkup } from './markup';
 
 export type Question = Schemas['ModelQuestion'];
 export type Reading = Schemas['ReadingInput'];
-export type Instructions = Pick<Schemas['ModelRunView'], 'model' | 'prompt'>;
+export type Instructions = Pick<Schemas['ModelRunView'], 'model' | 'prompt' | 'temperatureZero'>;
 
 export const PILOT_RECORDS = 50;
 const ANSWERS = ['include', 'unsure', 'exclude'] as const;
 /** In UTF-16 units, of which each takes at most three of the daemon's bytes. */
 const [REASON_LENGTH, NAME_LENGTH] = [600, 66];
+const LONGEST_ANSWER = 20_000;
 /** Ollama can drop most of a prompt and still succeed. No tokeniser gets this many characters into a token. */
 const MOST_CHARACTERS_PER_TOKEN = 6;
 
@@ -37,7 +38,8 @@ export function promptOf({ criteria, exclusionReasons = [] }: Schemas['ProfileDe
     .join('\n\n');
 }
 
-export function requestOf({ model, prompt }: Instructions, { title, sentences }: Question) {
+export function requestOf({ model, prompt, temperatureZero }: Instructions, question: Question, hasSchema = true) {
+  const { title, sentences } = question;
   const numbered = sentences.map((sentence, at) => `[${at + 1}] ${withoutMarkup(sentence)}`).join('\n');
   return {
     model,
@@ -45,7 +47,10 @@ export function requestOf({ model, prompt }: Instructions, { title, sentences }:
       { role: 'system', content: prompt },
       { role: 'user', content: `Title: ${title ?? ''}\n\nAbstract:\n${numbered}` },
     ],
-    response_format: { type: 'json_schema', json_schema: { name: 'reading', strict: true, schema: SCHEMA } },
+    ...(temperatureZero && { temperature: 0 }),
+    ...(hasSchema && {
+      response_format: { type: 'json_schema', json_schema: { name: 'reading', strict: true, schema: SCHEMA } },
+    }),
   };
 }
 
@@ -65,17 +70,36 @@ const storable = (text: string, length: number) =>
     .replace(/[\p{Cc}\p{Cs}]/gu, ' ')
     .trim();
 
-/** A service that ignores the schema may put the object in a code fence, or after its thoughts. */
-function answerIn(content: unknown, sentenceCount: number): Omit<Reading, 'studyId'> {
+/** Some services send parts, of which one is the model's thinking. */
+const textIn = (content: unknown): string =>
+  Array.isArray(content)
+    ? content.map((part?: { type?: unknown; text?: unknown }) => (part?.type === 'text' ? part.text : '')).join('')
+    : String(content);
+
+function jsonIn(text: string): Record<string, unknown> | undefined {
   try {
-    const text = (content as string).replace(/^\s*<think>[^]*?<\/think>/, '');
-    const { answer, reason, sentence } = JSON.parse(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1));
-    if (ANSWERS.includes(answer) && typeof reason === 'string' && isCount(sentence) && sentence <= sentenceCount)
-      return { answer, reason: storable(reason, REASON_LENGTH), sentence };
+    return JSON.parse(text);
   } catch {
-    // It is no JSON object.
+    return undefined;
   }
-  return { failure: 'invalid' };
+}
+
+/** The answer is the last object, because a model may think aloud before it, or put it in a code fence. */
+function answerIn(content: unknown, sentenceCount: number): Omit<Reading, 'studyId'> {
+  const text = textIn(content).slice(-LONGEST_ANSWER);
+  const starts = [...text.matchAll(/\{/g)].map(({ index }) => index).reverse();
+  const objects = starts.map((start) => jsonIn(text.slice(start, text.lastIndexOf('}') + 1)));
+  const { answer, reason, sentence } = objects.find(Boolean) ?? {};
+  const known = ANSWERS.find((each) => each === answer);
+  return known && typeof reason === 'string' && isCount(sentence) && sentence <= sentenceCount
+    ? { answer: known, reason: storable(reason, REASON_LENGTH), sentence }
+    : { failure: 'invalid' };
+}
+
+/** Without a choice, or with one that ended in an error, the model has said nothing about the record. */
+export function isCompletion(reply: unknown): boolean {
+  const choice = (reply as Completion | null)?.choices?.[0];
+  return choice?.finish_reason === 'content_filter' || (!!choice?.message && choice.finish_reason !== 'error');
 }
 
 export function readingOf(reply: unknown, instructions: Instructions, question: Question): Reading {
@@ -91,7 +115,6 @@ export function readingOf(reply: unknown, instructions: Instructions, question: 
   };
   if (isCut || finish === 'length') return { ...known, failure: 'tooLong' };
   if (finish === 'content_filter' || message?.refusal) return { ...known, failure: 'refused' };
-  if (finish !== 'stop') return { ...known, failure: 'invalid' };
   return { ...known, ...answerIn(message?.content, question.sentences.length) };
 }
 

@@ -74,6 +74,7 @@ struct evd_share_interval evd_wilson_interval(int64_t count, int64_t total);
 /* A run as the manuscript reports it. */
 struct evd_reported_run {
     struct evd_text model, origin, prompt;
+    bool is_temperature_zero;
     struct evd_texts returned_models; /* the first few names that differ from `model` */
     int64_t started_at;
     int64_t unread; /* decided studies without a reading */

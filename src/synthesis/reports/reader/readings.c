@@ -53,6 +53,7 @@ struct evd_reported_runs evd_reported_runs_read(struct evd_call *call, const str
         *reporting.run = (struct evd_reported_run){.model = evd_text_copy(arena, stored[i]->model),
                                                    .origin = evd_text_copy(arena, stored[i]->origin),
                                                    .prompt = evd_text_copy(arena, stored[i]->prompt),
+                                                   .is_temperature_zero = stored[i]->is_temperature_zero,
                                                    .started_at = stored[i]->started_at};
         const struct evd_reading_walk walk = {
             .run = stored[i], .workflow = workflow, .stamp = stamp, .visit = add_reading, .self = &reporting};

@@ -96,7 +96,8 @@ void evd_methods_add_model_declaration(const struct evd_methods *methods, struct
     for (size_t i = 0; i < methods->model_runs.count; i++) {
         evd_builder_print(builder, "The language model ");
         add_model(&methods->model_runs.items[i], builder);
-        evd_builder_print(builder, "was given this prompt, with one title and abstract at a time: ");
+        evd_builder_print(builder, "was given this prompt, with one title and abstract at a time%s: ",
+                          methods->model_runs.items[i].is_temperature_zero ? ", at temperature 0" : "");
         evd_builder_verbatim(builder, methods->model_runs.items[i].prompt);
     }
     evd_builder_end_supplement(builder);

@@ -23,8 +23,8 @@ export function StartCard({ stage, reader, onStarted }: Props) {
   if (!origin) return <Note>This is off. The server’s operator can turn it on with the option model-origins.</Note>;
 
   async function start(data: FormData, { definition, publishedVersion }: Schemas['ProfileView']) {
-    const run = { model: textOf(data, 'model'), prompt: promptOf(definition!), origin: origin! };
-    await reader.connect(endpointOf(run.origin, data), run);
+    const asked = { model: textOf(data, 'model'), prompt: promptOf(definition!) };
+    const run = { ...(await reader.connect(endpointOf(origin!, data), asked, false)), origin: origin! };
     const body = { ...run, profileVersion: publishedVersion };
     const { id } = await api.post('/stages/{stage}/model-runs', { stage: stage.id }, body);
     onStarted({ ...run, id });

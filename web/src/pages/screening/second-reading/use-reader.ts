@@ -2,9 +2,9 @@
 import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useProject } from '../../../api/context';
-import { FAILURES, type Instructions } from '../../../rules/model-reading';
+import type { Instructions } from '../../../rules/model-reading';
 import { onAbort } from '../../../ui/hooks';
-import { askModel, INVENTED, type Asking, type Endpoint } from './ask-model';
+import { testConnection, type Asking, type Endpoint } from './ask-model';
 import { readRun } from './read-run';
 
 /** By member and origin. Only in this tab's memory. */
@@ -35,11 +35,11 @@ export function useReader() {
   }
 
   /** Asks about an invented record, because the manuscript would report a run that a typing error began. */
-  async function connect(endpoint: Endpoint, instructions: Instructions) {
+  async function connect(endpoint: Endpoint, instructions: Instructions, hasBegun = true): Promise<Instructions> {
     if (!/^[ -~]*$/.test(endpoint.key)) throw new Error('This key has characters that no key has. Copy it again.');
-    const { failure } = await askModel(askingOf(endpoint, instructions), INVENTED);
-    if (failure === 'tooLong') throw new Error(FAILURES.tooLong);
-    endpoints.set(me + endpoint.origin, endpoint);
+    const accepted = await testConnection(askingOf(endpoint, instructions), hasBegun);
+    endpoints.set(me + endpoint.origin, accepted.endpoint);
+    return accepted.instructions;
   }
 
   /** `after` shows the result. Never rejects. */
