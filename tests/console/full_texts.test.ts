@@ -89,6 +89,26 @@ test('a PDF is doubted unless it fits its study, or there is nothing to compare'
   assert.equal(doubt(wrong, [study], []), undefined, 'a translated title, with the right DOI');
 });
 
+test('a paper that prints another DOI first is doubted, unless its heading is the title', () => {
+  const study = { id: 'a', title: 'Supervised walking after hip surgery: a randomised trial', doi: '10.5555/gait.114' };
+  function doubted(doi: string, heading: string, ending = '') {
+    const page = [
+      { text: `Journal, doi:${doi}\n`, size: 8 },
+      { text: `${heading}\n`, size: 18 },
+      { text: 'Staff recorded the distance. '.repeat(30) + ending, size: 10 },
+    ];
+    const clues = cluesOf({ pages: [page] });
+    const byDoi = clues.dois.includes(study.doi) ? [study] : [];
+    return needsWeighing(clues, study) && doubtOf(clues, study, weigh(clues, byDoi, [])) !== undefined;
+  }
+  assert.ok(doubted('10.5555/gait.900', `Correction to: ${study.title}`, `See doi:${study.doi}`));
+  assert.ok(doubted('10.5555/trials.7', `${study.title}: study protocol`));
+  assert.ok(doubted('10.5555/cold.9', 'Zinc lozenges for the common cold', `1. Lund A. doi:${study.doi}`));
+  assert.ok(!doubted('10.5555/template.1', study.title));
+  assert.ok(!doubted('10.5555/gait.\n114', `Research. ${study.title}`));
+  assert.ok(!doubted('', study.title.replace('randomised', 'randomized')));
+});
+
 const folder = mkdtempSync(join(tmpdir(), 'evidenced-pdfs-'));
 after(() => rmSync(folder, { recursive: true }));
 

@@ -52,11 +52,13 @@ export function cluesOf({ title = '', pages }: FirstPages): Clues {
   };
 }
 
+/** The same for British and American spelling. */
 const keyOf = (text: string) =>
   text
     .normalize('NFKD')
     .toLowerCase()
-    .replace(/[^\p{L}\p{N}]/gu, '');
+    .replace(/[^\p{L}\p{N}]/gu, '')
+    .replace(/z|[ao]e|our|ll/g, (letters) => ({ z: 's', our: 'or', ll: 'l' })[letters] ?? 'e');
 
 export type Candidate = Schemas['FileCandidate'];
 type Reference = Pick<Candidate, 'id' | 'title'> & { doi?: string | null };
@@ -86,19 +88,33 @@ export function weigh(clues: Clues, byDoi: Candidate[], byTitle: Candidate[]) {
 
 export type Weighed = ReturnType<typeof weigh>;
 
+/**
+ * A paper prints its own DOI before any that it cites. So another one marks a correction, a letter or a protocol, even
+ * if that quotes the study's title. A heading that is exactly the title outweighs it, since some templates print a
+ * wrong DOI.
+ */
+function otherDoiOf({ dois: [own], texts: [page = ''], titles }: Clues, study: Reference): string | undefined {
+  if (!own || !study.doi || titles.some((title) => keyOf(title) === titleKeyOf(study))) return undefined;
+  const start = page.indexOf(own.slice(0, own.indexOf('/')));
+  return start < 0 || keyOf(page.slice(start)).startsWith(keyOf(study.doi)) ? undefined : own;
+}
+
 /** False if the paper opens with the study's title, and if there is nothing to compare: a scan, or a bare label. */
 export function needsWeighing(clues: Clues, study: Reference): boolean {
   const isScan = clues.texts.every((text) => keyOf(text).length < MIN_PAGE_LETTERS);
   const isLabel = !study.doi && titleKeyOf(study).length < MIN_CONFIRMING_LENGTH;
-  return !isScan && !isLabel && ![clues.opening, ...clues.titles].some((text) => hasTitle(text, study));
+  const opensWithTitle = [clues.opening, ...clues.titles].some((text) => hasTitle(text, study));
+  return !isScan && !isLabel && (!opensWithTitle || otherDoiOf(clues, study) !== undefined);
 }
 
 /** `isMentioned`: the first pages have the study's title or DOI, perhaps as a citation. `other` is the study that they establish. */
-export type Doubt = { isMentioned: boolean; other?: Candidate };
+export type Doubt = { isMentioned: boolean; other?: Candidate; otherDoi?: string };
 
 /** Why the paper may not be this study's, if it `needsWeighing`. */
 export function doubtOf(clues: Clues, study: Reference, { candidates, match }: Weighed): Doubt | undefined {
   const isMentioned = candidates.some(({ id }) => id === study.id) || clues.texts.some((text) => hasTitle(text, study));
   const other = match?.id === study.id ? undefined : match;
-  return other || !isMentioned ? { isMentioned, other } : undefined;
+  if (other || !isMentioned) return { isMentioned, other };
+  const otherDoi = otherDoiOf(clues, study);
+  return otherDoi ? { isMentioned, otherDoi } : undefined;
 }

@@ -10,12 +10,14 @@ export function FolderCard() {
   const attached = rows.filter((row) => row.isAttached).length;
   const failed = ready.filter((row) => row.error).length;
   const unreadable = rows.filter((row) => !row.study && isUnreadablePdf(row.error)).length;
+  const doubted = rows.filter((row) => row.study && row.doubt).length;
   const totals = {
     attached,
     'ready to upload': ready.length - failed,
+    'to check': doubted,
     'with a problem': failed,
     unreadable,
-    'without a study': rows.length - attached - ready.length - unreadable,
+    'without a study': rows.length - attached - ready.length - doubted - unreadable,
   };
   const summary = Object.entries(totals).flatMap(([label, n]) => (n > 0 ? `${n} ${label}` : []));
   return (

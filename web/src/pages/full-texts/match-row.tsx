@@ -70,7 +70,14 @@ export function MatchRow({ row, disabled, onChange }: Props) {
           </button>
         </fieldset>
       )}
-      {study && row.doubt && <small>{doubtText(row.doubt)}</small>}
+      {study && row.doubt && (
+        <div class="row">
+          <small class="grow">{doubtText(row.doubt)}</small>
+          <button type="button" disabled={disabled} onClick={() => onChange({ doubt: undefined })}>
+            It is this study
+          </button>
+        </div>
+      )}
       <ErrorNote error={row.error} />
       {isFinding && (
         <Dialog title={`The study of ${path}`} onClose={() => setFinding(false)}>

@@ -57,8 +57,8 @@ async function matchByContent(job: Job, rows: Row[]) {
     const weighed = results[index]!;
     // A study that has these very bytes was chosen for them earlier.
     const { candidates, match, matchedBy, holder } = weighed;
-    if (row.study) row.doubt = doubtOf(clues, row.study, weighed);
-    else Object.assign(row, { candidates, study: holder ?? match, matchedBy, isAttached: holder !== undefined });
+    if (!row.study) Object.assign(row, { candidates, study: holder ?? match, matchedBy, isAttached: !!holder });
+    if (row.study && !row.isAttached && needsWeighing(clues, row.study)) row.doubt = doubtOf(clues, row.study, weighed);
   }
 }
 

@@ -24,7 +24,7 @@ export function useFolderUpload() {
   const running = useRef<AbortController>();
   const stop = () => running.current?.abort();
   useLayoutEffect(() => stop, []);
-  const ready = rows.filter((row) => row.study && !row.isAttached);
+  const ready = rows.filter((row) => row.study && !row.doubt && !row.isAttached);
 
   const start = (work: (signal: AbortSignal) => Promise<void>) =>
     run(async () => {
