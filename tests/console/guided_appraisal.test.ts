@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toolQuestions } from '../../web/src/rules/appraisal.js';
+import { copiedBias } from '../../web/src/components/answers/appraisal/domains.js';
+import type { Node } from '../../web/src/rules/tree.js';
 import { mildOveralls, proposedOverall } from '../../web/src/rules/overall-bias.js';
 import { previewOf, rankPassages } from '../../web/src/rules/passage-ranking.js';
 import { guideOf, shippedGuide, textsOf, withGuide } from '../../web/src/rules/reading-guide.js';
@@ -122,14 +124,25 @@ test('the worst domain is proposed once all are judged, unless the tool rates qu
   const proposal = (values: string, questions = ROB2) =>
     proposedOverall(judged(questions, values), questions.at(-2)!, [])?.id;
   assert.equal(proposal('low low low low'), undefined);
-  assert.equal(proposal('low low low low notApplicable'), 'low');
+  assert.equal(proposal('low low low low notApplicable'), undefined);
+  assert.equal(proposal('low low low low low'), 'low');
   assert.equal(proposal('low someConcerns low low low'), 'someConcerns');
-  assert.equal(proposal('someConcerns noInformation low low low'), 'noInformation');
+  assert.equal(proposal('someConcerns noInformation low low low'), undefined);
+  assert.equal(proposal('low noInformation moderate low low low low', questionsOf('robinsI')), 'noInformation');
   assert.equal(proposal('noInformation high low low low'), 'high');
   assert.equal(proposal(Array(5).fill('notApplicable').join(' ')), undefined);
   assert.equal(proposal('low serious critical low low low low', questionsOf('robinsI')), 'critical');
   const ofQuality = ROB2.map((each) => (each.tool ? { ...each, tool: { ...each.tool, rates: 'quality' } } : each));
   assert.equal(proposal('low low low low low', ofQuality as Question[]), undefined);
+});
+
+test('an overall judgement is copied only together with all its domains', () => {
+  const node = (id: string, measures: string, value?: string) =>
+    ({ question: { id, measures }, path: [], answer: value && { value } }) as unknown as Node;
+  const from = [node('a', 'biasDomain', 'low'), node('b', 'biasDomain', 'low'), node('all', 'biasOverall', 'low')];
+  const copied = (first?: string) =>
+    copiedBias([[node('a', 'biasDomain', first)], [node('b', 'biasDomain')], [node('all', 'biasOverall')]], from);
+  assert.deepEqual([copied().length, copied('high').map(({ question }) => question)], [3, ['b']]);
 });
 
 test('an overall judgement may be worse than its domains, but not milder', () => {

@@ -52,14 +52,22 @@ export const mildOveralls = (tree: FormTree): { answer: Answer; warning: string 
   });
 
 /**
- * The option that means the same as the worst domain, once all are judged. A domain without information may be worse
- * than a moderate one, so it comes before that.
+ * The option that means the same as the worst domain, once all are judged. A low risk needs every domain to be low.
+ * A domain without information may be worse than a moderate one, so it comes before that.
+ * A scale with "Some concerns" has no such overall judgement.
  */
 export function proposedOverall(tree: FormTree, overall: Question, path?: Path): Option | undefined {
   const domains = domainsAt(tree, overall, path);
   if (!followsDomains(overall, [...tree.questions.values()]) || !domains.every(isJudged)) return undefined;
   const severity = Math.max(...domains.map(severityOf).filter((each) => !Number.isNaN(each)));
+  if (severity === SEVERITY.low && domains.some((domain) => severityOf(domain) !== severity)) return undefined;
   const worst = domains.filter((domain) => severityOf(domain) === severity).map((domain) => countsAs(optionOf(domain)));
   const meaning = worst.includes('noInformation') ? 'noInformation' : worst[0];
-  return meaning && overall.options?.find((option) => countsAs(option) === meaning);
+  const optionFor = (wanted?: Judgement) => wanted && overall.options?.find((option) => countsAs(option) === wanted);
+  return meaning === 'noInformation' && optionFor('someConcerns') ? undefined : optionFor(meaning);
 }
+
+/** Concerns in several domains can add up to a high risk, which only a person can judge. */
+export const hasSeveralConcerns = (tree: FormTree, overall: Question, path?: Path): boolean =>
+  domainsAt(tree, overall, path).filter((domain) => isJudged(domain) && countsAs(optionOf(domain)) === 'someConcerns')
+    .length > 1;

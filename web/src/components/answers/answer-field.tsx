@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { doubtsOf } from '../../rules/doubts';
-import { proposedOverall } from '../../rules/overall-bias';
+import { hasSeveralConcerns, proposedOverall } from '../../rules/overall-bias';
 import { keyOf, type Value } from '../../rules/tree';
 import { QuoteField } from '../quotes/quote-field';
 import { setReadingFigure } from '../viewer/open-pdf';
@@ -67,7 +67,13 @@ export function AnswerField({ node, editor, invalid, compact, placeholder, child
           onChange={change}
         />
       )}
-      {proposed && <small class="proposal">The worst domain suggests “{proposed.label}”. Click it if you agree.</small>}
+      {proposed && (
+        <small class="proposal">
+          The worst domain suggests “{proposed.label}”. Click it if you agree.
+          {hasSeveralConcerns(form.tree, question, path) &&
+            ' Some concerns in several domains can justify a high risk.'}
+        </small>
+      )}
       {children}
       {doubtsOf(answer).length > 0 && (
         <RowDoubts row={{ key: keyOf(place), label: '', nodes: [node] }} editor={editor} />

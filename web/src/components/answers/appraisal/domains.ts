@@ -30,10 +30,14 @@ export function groupRoots(roots: Node[]): Node[][] {
   return groups;
 }
 
+const isBlank = (nodes: Node[]) => nodes.every(({ answer }) => !answer);
+
 /** Copies another outcome's answers into the domains that have none, so that no reason gets another judgement. */
 export const copiedBias = (domains: Node[][], from: Node[]): Edit[] =>
   domains
-    .filter((nodes) => nodes.every(({ answer }) => !answer))
+    .filter(isBlank)
+    // The other outcome's overall judgement does not follow from domains that are judged here.
+    .filter(([judgement]) => judgement!.question.measures !== 'biasOverall' || domains.every(isBlank))
     .flat()
     .flatMap((node) => {
       const source = from.find(({ question }) => question.id === node.question.id)?.answer;
