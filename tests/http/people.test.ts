@@ -74,6 +74,12 @@ test('an invitation adds to existing roles, and stays unused when it adds none',
   assert.deepEqual((await body(join(ada, secret))).roles, ['admin', 'reviewer']);
 });
 
+test('its author does not use an invitation up by opening it', async () => {
+  const { secret } = await invite('observer');
+  assert.ok(!(await body(join(review.admin, secret))).roles.includes('observer'));
+  assert.deepEqual((await body(join(await review.member('reviewer'), secret))).roles, ['reviewer', 'observer']);
+});
+
 test('revoking an invitation or removing its creator ends it', async () => {
   const former = await review.member('admin'),
     first = await invite('admin'),

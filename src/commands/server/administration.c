@@ -67,6 +67,7 @@ static struct evd_person_view view_of(struct evd_call *call, struct evd_account 
                                    .may_create_projects = account.may_create_projects,
                                    .is_server_admin = account.is_server_admin,
                                    .disabled_at = account.disabled_at,
+                                   .sign_in_name = account.sign_in_name,
                                    .tokens = (int64_t)account.tokens.count};
     if (person != NULL) view.name = person->name;
     for (size_t i = 0; i < account.credentials.count; i++) {

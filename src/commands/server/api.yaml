@@ -112,6 +112,7 @@ types:
   person_view:
     description: A person, with the rights and sessions of their built-in account.
     members:
+      signInName: What the person signs in as with a password. It tells people of one name apart.
       canCreateProjects: Whether the person may create projects.
       serverAdministrator: Whether the person may use the server page.
       sessions: The number of signed-in browsers.

@@ -76,7 +76,9 @@ static bool contains(struct evd_texts roles, struct evd_text role) {
 
 bool evd_invitation_grant(const struct evd_invitation *invitation, const struct evd_membership *invitee,
                           struct evd_arena *arena, struct evd_texts *ret_roles) {
-    bool is_unused = evd_uuid_is_nil(invitation->accepted_by), adds = false;
+    /* Its author only tries her link, which must still work for her colleague. */
+    const bool is_own = invitee != NULL && evd_uuid_equal(invitee->investigator, invitation->created_by);
+    bool is_unused = evd_uuid_is_nil(invitation->accepted_by) && !is_own, adds = false;
     *ret_roles = (struct evd_texts){EVD_NEW_ARRAY(arena, struct evd_text, evd_names_role.count), 0};
     for (size_t i = 1; i < evd_names_role.count; i++) {
         struct evd_text role = evd_text_from(evd_names_role.names[i]);

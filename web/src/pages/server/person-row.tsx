@@ -49,7 +49,9 @@ export function PersonRow({ client, person, isSelf }: Props) {
             {person.serverAdministrator && <Badge tone="info">Server administrator</Badge>}
             {person.canCreateProjects && <Badge tone="good">Can create projects</Badge>}
           </div>
-          <small>{activityOf(person)}</small>
+          <small>
+            {person.signInName ?? `Account ${person.id.slice(0, 8)}`} · {activityOf(person)}
+          </small>
         </div>
         <MoreMenu of={name}>
           <Button onClick={() => navigator.clipboard.writeText(person.id)}>Copy the account’s id</Button>

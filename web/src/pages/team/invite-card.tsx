@@ -28,7 +28,7 @@ export function InviteCard() {
   const { api, isStrict } = useProject();
   const [chosen, setRoles] = useState<Role[]>();
   const [invitee, setInvitee] = useState<string>();
-  const [link, setLink] = useState<{ url: string; recipient: string }>();
+  const [link, setLink] = useState<{ url: string; recipient: string; roles: string }>();
   const members = useMembers();
   const overview = useLatestOverview();
   const sizes = useTeamSizes();
@@ -50,6 +50,7 @@ export function InviteCard() {
     setLink({
       url: await createInvitationLink(api, roles, memberId),
       recipient: memberId ? `${nameOf(memberId, members)} only` : 'one person',
+      roles: roles.map((role) => ROLES[role]).join(', '),
     });
     setInvitee(undefined);
   }
@@ -83,7 +84,7 @@ export function InviteCard() {
       {link && (
         <SecretNote
           label="Invitation link"
-          hint={`Send it to ${link.recipient}. It works once and cannot be shown again.`}
+          hint={`It gives these roles: ${link.roles}. Send it to ${link.recipient}. It works once and cannot be shown again.`}
           secret={link.url}
         />
       )}

@@ -206,7 +206,9 @@ export function TeamPage() {
             <>
               <div class="grow">
                 <p>
-                  {invitation.memberId && `For ${nameOf(invitation.memberId, members)}: `}
+                  {invitation.acceptedBy
+                    ? `${nameOf(invitation.acceptedBy, members)} joined: `
+                    : invitation.memberId && `For ${nameOf(invitation.memberId, members)}: `}
                   {invitation.roles.map((role) => ROLES[role]).join(', ')}
                 </p>
                 <small>
