@@ -27,8 +27,8 @@ jobs:
           fetch-depth: 0 # the upgrade tests build the newest release
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # The tests install MongoDB with it.
-      - uses: mamba-org/setup-micromamba@v2
-      - uses: actions/cache@v4
+      - uses: mamba-org/setup-micromamba@v3
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cache/ccache

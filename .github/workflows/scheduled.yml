@@ -37,7 +37,7 @@ jobs:
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # The tests install meta and netmeta with it.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: sh deploy/bootstrap check-full
       - run: make check STAGES='check-metafor check-kappa'
       - name: No oracle was missing
