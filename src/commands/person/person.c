@@ -85,7 +85,8 @@ static struct evd_outcome mail_refuse(struct evd_call *call) {
         return evd_refused(EVD_REASON_NOT_YET_AVAILABLE, EVD_TEXT("The operator has not configured a mail server."));
     if (!evd_mail_address_is_valid(call->email))
         return evd_refused(EVD_REASON_PERMISSION,
-                           EVD_TEXT("Your identity provider must give a verified email address in plain ASCII."));
+                           EVD_TEXT("First confirm an address under Account. If you sign in through an identity "
+                                    "provider, it must give a verified address in plain ASCII."));
     return evd_ok();
 }
 

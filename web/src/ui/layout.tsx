@@ -5,7 +5,7 @@ import { Failure, problemOf } from '../api/project-api';
 import { signIn } from '../api/auth';
 import { sentenceOf } from '../api/refusals';
 import { RemedyLink } from './remedy-link';
-import type { Loading } from './hooks';
+import { useRedraw, useWindowEvent, type Loading } from './hooks';
 import { useRead } from '../api/query';
 
 type Children = { children?: ComponentChildren };
@@ -105,6 +105,17 @@ export function ErrorNote({ error, children }: Children & { error: unknown }) {
   );
 }
 
+function LoadingNote() {
+  const redraw = useRedraw();
+  useWindowEvent('offline', redraw);
+  useWindowEvent('online', redraw);
+  return (
+    <p class="loading" role="status">
+      {navigator.onLine ? 'Loading…' : 'You are offline. This goes on when you are connected again.'}
+    </p>
+  );
+}
+
 export function Loaded<T>({ from, children }: { from: Loading<T>; children: (value: T) => ComponentChildren }) {
   // A refresh that fails must not take away what is being edited.
   return (
@@ -114,15 +125,7 @@ export function Loaded<T>({ from, children }: { from: Loading<T>; children: (val
           Try again
         </button>
       </ErrorNote>
-      {from.value !== undefined ? (
-        <>{children(from.value)}</>
-      ) : (
-        !from.error && (
-          <p class="loading" role="status">
-            Loading…
-          </p>
-        )
-      )}
+      {from.value !== undefined ? <>{children(from.value)}</> : !from.error && <LoadingNote />}
     </>
   );
 }

@@ -25,7 +25,10 @@ export function AddressCard({ client, account: { address, pendingAddress } }: Pr
         </Field>
       </Form>
       {pendingAddress && (
-        <Note>A link was sent to {pendingAddress}. Open it in a browser where you are signed in.</Note>
+        <Note>
+          {pendingAddress} is not confirmed yet. Open the link in a browser where you are signed in. If none arrives in
+          a few minutes, check the address, or tell the server’s operator.
+        </Note>
       )}
     </Card>
   );

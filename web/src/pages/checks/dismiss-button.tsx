@@ -31,7 +31,7 @@ export function DismissButton({ finding, of }: { finding: FoldedFinding; of: str
           onSubmit={dismiss}
           onClose={() => setAsking(false)}
         >
-          <p class="muted">{finding.effect}</p>
+          <p class="muted">{of}</p>
           {confirmation && (
             <div class="row">
               <Button onClick={() => dismiss(confirmation.reason).then(() => setAsking(false))}>

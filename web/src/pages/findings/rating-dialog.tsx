@@ -101,7 +101,7 @@ export function RatingDialog({ table: { id: table, version, definition }, row: l
   }
 
   return (
-    <Dialog title={`Certainty: ${row.outcome}`} onClose={onClose}>
+    <Dialog title={`Certainty: ${row.outcome}`} isUnsaved={Object.keys(typed).length > 0} onClose={onClose}>
       <p>{row.result?.text ?? row.problem ?? 'There are no studies to rate.'}</p>
       {row.change && (
         <Note tone="warn">

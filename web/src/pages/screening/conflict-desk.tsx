@@ -20,6 +20,14 @@ import { useLiveProfile } from './live-profile';
 import { MergedOutcomes } from './merged-outcomes';
 import { NextWorkLink } from './next-work-link';
 import { useVoters, type Voter } from './use-voters';
+import { askToDiscard } from '../../ui/dialog';
+import { hasUnsavedInput } from '../../ui/unsaved';
+
+/** The next conflict has its own discussion, so an unsent message would be lost. */
+async function mayLeaveDiscussion(): Promise<boolean> {
+  const composers = [...document.querySelectorAll('.composer')];
+  return !composers.some((composer) => hasUnsavedInput(composer)) || askToDiscard();
+}
 
 type Undone = { study: string; decision: string };
 type Props = {
@@ -61,6 +69,7 @@ export function ConflictDesk({ stage, study, last, isLastOpen, onResolved, onSki
 
   async function decide(decision: Decision) {
     if (overrules && !overruleReason.trim()) throw new Error('Say why you overrule the result first.');
+    if (!(await mayLeaveDiscussion())) return;
     const { record } = page.value!;
     const { decisionId } = await api.post(
       '/stages/{stage}/studies/{study}/adjudication',
@@ -108,7 +117,7 @@ export function ConflictDesk({ stage, study, last, isLastOpen, onResolved, onSki
             baseDecision={inForce?.id}
             offersMaybe={false}
             onDecide={isForOthers ? undefined : decide}
-            onSkip={onSkip}
+            onSkip={onSkip && (async () => (await mayLeaveDiscussion()) && onSkip())}
             onUndo={undone && (() => onUndo(undone))}
             votes={<ConflictVotes voters={voters} profile={profile!} />}
           >

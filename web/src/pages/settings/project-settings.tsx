@@ -16,7 +16,10 @@ export function SettingsPage() {
   const setArchived = (archive: boolean) => api.post('/enrolment', {}, { enrolled: !archive });
 
   async function remove(data: FormData) {
-    if (textOf(data, 'title') !== project.value?.name.trim()) throw new Error('This is not the title of the review.');
+    // A page shows several spaces as one.
+    const asShown = (title = '') => title.replace(/\s+/g, ' ').trim();
+    if (asShown(textOf(data, 'title')) !== asShown(project.value?.name))
+      throw new Error('This is not the title of the review.');
     // This erases the ledger too, so the outbox could find no receipt.
     const send = () => api.client.commands.send('delete', '/v1/projects/{project}', { path: { project: api.project } });
     ok(await tracked('Delete the project', send, { refresh: false }));

@@ -56,8 +56,8 @@ async function readEvents(api: ProjectApi, study: string): Promise<Entry[]> {
   }));
 }
 
-function voteText({ decision, exposureClass: mark }: Schemas['DecisionView']): string {
-  return `vote to ${decision}${mark && mark !== 'independent' ? ` (${MARKS[mark]})` : ''}`;
+function voteText({ decision, unsure, exposureClass: mark }: Schemas['DecisionView']): string {
+  return `vote ${unsure ? 'Maybe' : `to ${decision}`}${mark && mark !== 'independent' ? ` (${MARKS[mark]})` : ''}`;
 }
 
 const isImported = (cause: Schemas['DecisionView'] | null) => Boolean(cause?.overruleReason && cause.adoptedBy);

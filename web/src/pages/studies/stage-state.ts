@@ -40,8 +40,9 @@ export function stageLinks(study: Study, stage: Stage, hasRole: Project['hasRole
   const isResolved =
     outcome?.adjudicationId !== undefined && outcome.inputs.length > 0 && !isDecided(outcome.candidateResult);
   const reviews = hasRole('reviewer');
+  const isOpen = !isDecided(outcome?.finalResult);
   const links: [page: string, label: string, isOffered: unknown, isRare?: boolean][] = [
-    ['screen', own ? 'Change my vote' : 'Vote', stage.profileId && reviews, Boolean(own)],
+    ['screen', own ? 'Change my vote' : 'Vote', stage.profileId && reviews && (own || isOpen), Boolean(own)],
     ['adjudicate', 'Overrule', hasRole('admin') && !isResolved && isDecided(outcome?.finalResult), true],
     ['adjudicate', 'Change the decision', isResolved, true],
     ['adjudicate', 'Resolve', hasRole('admin', 'reconciler') && outcome?.finalResult === 'Conflict'],
