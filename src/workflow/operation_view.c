@@ -1,5 +1,8 @@
 #include "evidenced/workflow/operation_view.h"
 
+#include "evidenced/domain/screening/blinding.h"
+#include "evidenced/runtime/writes.h"
+
 /* An operation's progress. An import counts the file's rows, an undo counts studies, and others the records visited. */
 static struct evd_operation_progress progress_of(const struct evd_operation *operation) {
     if (operation->stalls_at != 0) { /* an operation with phases, whose total may be unknown */
@@ -40,6 +43,12 @@ struct evd_operation_view evd_operation_view_of(struct evd_call *call, const str
                                       .undoes = operation->undoes,
                                       .undone_by = operation->undone_by,
                                       .refusal = operation->refusal};
+    /* A mapping rewrites only the work that has the mapped option, so this count can tell a hidden answer. */
+    if (operation->kind.value == EVD_OPERATION_PUBLICATION && view.result != NULL && call->membership != NULL &&
+        !evd_totals_are_visible(call->membership, EVD_SLOT_FORM, evd_uuid_nil())) {
+        view.result = EVD_CHANGE(call, operation_result, view.result);
+        view.result->changed = 0;
+    }
     view.progress = EVD_NEW(evd_call_arena(call), struct evd_operation_progress);
     *view.progress = progress_of(operation);
     view.counts = EVD_NEW(evd_call_arena(call), struct evd_operation_counts);

@@ -204,6 +204,9 @@ json_t *standing_resolution(struct standing *model, const json_t *rows, struct a
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
         const unsigned item = standing_item_of(rows, row);
+        /* A loaded form marks its arms, and one that took a colleague's arms does not. */
+        if (is_of(row, "control") && standing_has_values(row) && !json_is_true(json_object_get(row, "agreed")))
+            add(changes, "control", json_object_get(row, "path"), json_incref(value_of(row)), NULL);
         if (!is_outcome(item) || !has_item(items, item) || !standing_has_values(row)) continue;
         if (wanted.values[item] != BLANK)
             add(changes, string_in(row, "question"), json_object_get(row, "path"),

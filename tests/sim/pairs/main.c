@@ -196,7 +196,17 @@ START_TEST(a_later_vote_is_hidden_while_it_settles_nothing) {
 }
 END_TEST
 
-/* Two leaks that few histories reach. */
+/* Leaks that few histories reach. */
+
+START_TEST(a_version_does_not_tell_a_vote_through_its_agreement_with_an_outdated_one) {
+    run_seed(&pairs_of_votes, IS_LATER_VOTE, 22);
+}
+END_TEST
+
+START_TEST(the_count_of_a_publication_does_not_tell_a_mapped_answer) {
+    run_seed(&pairs_of_answers, IS_THIRD_REVIEWER, 51);
+}
+END_TEST
 
 static void close_pair(struct pair *pair) {
     close_world(&pair->worlds[ORIGINAL]);
@@ -260,7 +270,9 @@ START_TEST(the_tally_of_a_closed_stage_does_not_tell_a_vote_even_after_its_study
 }
 END_TEST
 
-EVD_TEST_MAIN("pairs", an_approval_does_not_tell_an_unfinished_reviewer_whether_the_others_agree,
+EVD_TEST_MAIN("pairs", a_version_does_not_tell_a_vote_through_its_agreement_with_an_outdated_one,
+              the_count_of_a_publication_does_not_tell_a_mapped_answer,
+              an_approval_does_not_tell_an_unfinished_reviewer_whether_the_others_agree,
               the_tally_of_a_closed_stage_does_not_tell_a_vote_even_after_its_study_is_removed,
               an_answer_is_hidden_while_the_form_lacks_reviews, an_answer_is_hidden_while_the_viewer_has_not_finished,
               an_addition_is_hidden_from_a_reviewer_who_owes_it, an_addition_is_hidden_from_a_successor,

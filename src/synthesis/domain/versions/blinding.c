@@ -6,9 +6,9 @@ bool evd_version_may_be_hidden(const struct evd_membership *viewer, evd_uuid aut
 }
 
 bool evd_manuscript_reveals_votes(const struct evd_settings_version *const *settings, size_t count, evd_uuid profile,
-                                  const struct evd_screening_outcome *outcome) {
+                                  const struct evd_screening_outcome *outcome, size_t voter_count) {
     if (outcome == NULL || outcome->final.value != EVD_SCREENING_PENDING) return false;
-    if (outcome->inputs.count > 1) return true;
+    if (voter_count > 1) return true;
     for (size_t i = 0; i < count; i++) {
         const struct evd_settings_version *stage = settings[i];
         bool has_priority = stage->order.value == EVD_ORDER_PRIORITY || stage->closure != NULL;

@@ -42,13 +42,39 @@ static struct past_settings read_past_settings(struct evd_call *call, evd_stamp 
     return past;
 }
 
+static bool had_voted(struct evd_call *call, const struct evd_vote *latest, evd_stamp cut) {
+    const struct evd_decision *decision;
+    for (evd_uuid id = latest->decision; !evd_uuid_is_nil(id); id = decision->previous) {
+        EVD_WANT(call, DECISION, id, &decision);
+        evd_reader_fetch(call);
+        if (decision == NULL || decision->base.stamp <= cut) return true;
+    }
+    return false;
+}
+
+/* Reads the decisions only where the outcome's inputs leave it open whether there were two. */
+static size_t voter_count_at(struct evd_call *call, const struct evd_profile_summary *entry,
+                             const struct evd_screening_outcome *outcome, evd_stamp cut) {
+    size_t count = 0;
+    if (outcome == NULL) return 0;
+    if (outcome->final.value != EVD_SCREENING_PENDING || outcome->inputs.count > 1 ||
+        entry->votes.count + entry->withdrawals.count < 2)
+        return outcome->inputs.count;
+    for (size_t i = 0; i < entry->votes.count; i++)
+        count += had_voted(call, &entry->votes.items[i], cut);
+    for (size_t i = 0; i < entry->withdrawals.count; i++)
+        count += had_voted(call, &entry->withdrawals.items[i], cut);
+    return count;
+}
+
 static void add_steps(struct evd_call *call, struct past_settings settings, const struct evd_study *study,
                       evd_stamp cut, struct evd_buffer *steps) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     for (size_t i = 0; i < summary->profiles.count; i++) {
         const struct step step = {.study = study->base.id, .profile = summary->profiles.items[i].profile};
-        if (evd_manuscript_reveals_votes(settings.items, settings.count, step.profile,
-                                         evd_outcome_at(call, study, step.profile, cut)))
+        const struct evd_screening_outcome *outcome = evd_outcome_at(call, study, step.profile, cut);
+        if (evd_manuscript_reveals_votes(settings.items, settings.count, step.profile, outcome,
+                                         voter_count_at(call, &summary->profiles.items[i], outcome, cut)))
             evd_buffer_add(steps, &step, sizeof step);
     }
 }

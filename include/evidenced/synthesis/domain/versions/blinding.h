@@ -17,7 +17,7 @@ bool evd_version_may_be_hidden(const struct evd_membership *viewer, evd_uuid aut
  * Is a study with this outcome (NULL: no vote) Pending, and may a manuscript still depend on its verdicts?
  *
  *   the manuscript's     depends on them if
- *   agreement            the study has several votes
+ *   agreement            several people had voted. A vote that is outdated or undone can still be rated
  *   amendments           a stage has had both the profile and a form, whose first Save follows an Include. Below
  *                        level 10, that Save made later changes amendments
  *   priority screening   a stage of the profile has been ordered by priority, or closed
@@ -25,7 +25,7 @@ bool evd_version_may_be_hidden(const struct evd_membership *viewer, evd_uuid aut
  * `settings` are all versions of all stages' settings up to the manuscript, because work outlasts a setting.
  */
 bool evd_manuscript_reveals_votes(const struct evd_settings_version *const *settings, size_t count, evd_uuid profile,
-                                  const struct evd_screening_outcome *outcome);
+                                  const struct evd_screening_outcome *outcome, size_t voter_count);
 
 /** Refused, with the reason of evd_blinded. */
 struct evd_outcome evd_version_blinded(void);

@@ -35,11 +35,12 @@ START_TEST(a_manuscript_reveals_pending_votes_by_agreement_amendments_or_priorit
     };
     for (size_t i = 0; i < EVD_COUNT_OF(rows); i++) {
         const struct evd_settings_version later = {.profile = profile}, *settings[] = {&later, &rows[i].stage};
-        struct evd_screening_outcome outcome = {.final.value = EVD_SCREENING_PENDING, .inputs.count = rows[i].votes};
-        ck_assert_msg(evd_manuscript_reveals_votes(settings, 2, profile, &outcome) == rows[i].reveals, "row %zu", i);
+        struct evd_screening_outcome outcome = {.final.value = EVD_SCREENING_PENDING};
+        ck_assert_msg(evd_manuscript_reveals_votes(settings, 2, profile, &outcome, rows[i].votes) == rows[i].reveals,
+                      "row %zu", i);
         outcome.final.value = EVD_SCREENING_CONFLICT;
-        ck_assert(!evd_manuscript_reveals_votes(settings, 2, profile, &outcome));
-        ck_assert(!evd_manuscript_reveals_votes(settings, 2, profile, NULL));
+        ck_assert(!evd_manuscript_reveals_votes(settings, 2, profile, &outcome, rows[i].votes));
+        ck_assert(!evd_manuscript_reveals_votes(settings, 2, profile, NULL, 0));
     }
 }
 END_TEST
