@@ -66,8 +66,9 @@ struct evd_uuids evd_finalised_forms_read(struct evd_call *call, const struct ev
 /* The versions that may dispute the gold. */
 
 struct later_work {
-    struct evd_uuids versions; /* each reviewer's last Complete, if it is newer than the gold or was not compared */
-    evd_uuid own;              /* the caller's among them, or nil */
+    struct evd_uuids versions;   /* each reviewer's last Complete, if it is newer than the gold or was not compared */
+    evd_uuid own;                /* the caller's among them, or nil */
+    int64_t colleagues_form_seq; /* the latest form version of the others among them */
     bool has_unfinished;
     bool has_all_inputs; /* no session that the gold was made from has changed since */
 };
@@ -103,22 +104,26 @@ static struct later_work read_later_work(struct evd_call *call, struct evd_gold_
             EVD_EXTRACTION_WITHDRAWN)
             continue;
         EVD_LIST_PUT(evd_call_arena(call), work.versions, NULL, &last->base.id);
-        if (evd_uuid_equal(last->author, call->caller)) work.own = last->base.id;
+        if (evd_uuid_equal(last->author, call->caller))
+            work.own = last->base.id;
+        else if (last->form_version_seq > work.colleagues_form_seq)
+            work.colleagues_form_seq = last->form_version_seq;
     }
     work.has_all_inputs = unchanged == gold->inputs.count;
     return work;
 }
 
 /*
- * May the caller see disputes that come from colleagues' later work? Answers to additions that she still owes need no
- * hiding here, because they never dispute the gold.
+ * May the caller see disputes that come from colleagues' later work? An addition that she still owes can dispute the
+ * gold too, if the reconciler has answered that question.
  */
 static bool sees_colleagues(struct evd_call *call, struct evd_gold_cut cut, const struct evd_study *study,
                             const struct later_work *work) {
     const evd_uuid form = evd_definition_version(cut.definition)->form;
     if (!evd_view_sees_form_work(call, evd_blinding_read(call, study), study, form)) return false;
-    const struct evd_review_step step = evd_form_step_with(
-        study, form, call->caller, evd_own_session_read(call, study, form, cut.history, cut.stamp, 0));
+    const struct evd_review_step step =
+        evd_form_step_with(study, form, call->caller,
+                           evd_own_session_read(call, study, form, cut.history, cut.stamp, work->colleagues_form_seq));
     if (!evd_step_is_visible(call->membership, step)) return false;
     return !cut.is_published || !evd_blinding_is_strict(call->membership) ||
            !(step.is_open || work->has_unfinished || evd_step_was_requested_at(study, form, evd_uuid_nil(), cut.stamp));

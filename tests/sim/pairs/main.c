@@ -203,6 +203,16 @@ START_TEST(a_version_does_not_tell_a_vote_through_its_agreement_with_an_outdated
 }
 END_TEST
 
+START_TEST(the_methods_do_not_tell_an_outdated_vote) {
+    run_seed(&pairs_of_votes, IS_FIRST_VOTE, 60);
+}
+END_TEST
+
+START_TEST(a_dispute_does_not_tell_an_addition_that_the_reconciler_has_answered) {
+    run_seed(&pairs_of_answers, OWES_ADDITIONS, 49);
+}
+END_TEST
+
 START_TEST(the_count_of_a_publication_does_not_tell_a_mapped_answer) {
     run_seed(&pairs_of_answers, IS_THIRD_REVIEWER, 51);
 }
@@ -270,7 +280,9 @@ START_TEST(the_tally_of_a_closed_stage_does_not_tell_a_vote_even_after_its_study
 }
 END_TEST
 
-EVD_TEST_MAIN("pairs", a_version_does_not_tell_a_vote_through_its_agreement_with_an_outdated_one,
+EVD_TEST_MAIN("pairs", the_methods_do_not_tell_an_outdated_vote,
+              a_dispute_does_not_tell_an_addition_that_the_reconciler_has_answered,
+              a_version_does_not_tell_a_vote_through_its_agreement_with_an_outdated_one,
               the_count_of_a_publication_does_not_tell_a_mapped_answer,
               an_approval_does_not_tell_an_unfinished_reviewer_whether_the_others_agree,
               the_tally_of_a_closed_stage_does_not_tell_a_vote_even_after_its_study_is_removed,

@@ -131,8 +131,7 @@ static struct evd_methods_votes read_votes(struct evd_call *call, const struct e
                                       .is_removed = study->removed != NULL};
     const struct evd_uuids rated = evd_screening_rated_decisions(votes.entry, evd_call_arena(call));
     const size_t count = rated.count;
-    votes.is_hidden = evd_blinding_is_strict(call->membership) && votes.entry->outcome != NULL &&
-                      (votes.entry->outcome->inputs.count > 0 || count > votes.entry->votes.count) &&
+    votes.is_hidden = evd_blinding_is_strict(call->membership) && votes.entry->outcome != NULL && count > 0 &&
                       evd_screening_blinds(call->membership, study, profile->base.id);
     const struct evd_decision **decisions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, count);
     const struct evd_decision *adjudication = NULL;
