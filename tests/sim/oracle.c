@@ -42,11 +42,12 @@ static bool is_only_copies(const struct simulated_commit *commit) {
     return true;
 }
 
-/* A walk over many studies passes over those that are dated in the future. */
+/* A walk over many studies passes over those that are dated in the future. A vote walks its reviewer's claims. */
 static bool may_pass_over(const struct sim_attempt *attempt, evd_stamp read) {
     const char *name = attempt->command->name;
     return evd_stamp_is_future(read, attempt->now_ms) &&
-           (strcmp(name, "RunPhase") == 0 || strcmp(name, "NextStudy") == 0 || strcmp(name, "ExpireClaims") == 0);
+           (strcmp(name, "RunPhase") == 0 || strcmp(name, "NextStudy") == 0 || strcmp(name, "ExpireClaims") == 0 ||
+            strcmp(name, "Decide") == 0);
 }
 
 /* One stamp for all of it, larger than everything it was decided on and than what it replaces. */
