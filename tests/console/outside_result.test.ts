@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import { Folder } from '../analysis/script_folder.js';
 import { add, reviewOf } from '../http/support/outcome-form.js';
 import { analyse, NETWORK, outsideResult, png, trialOf, withFigure } from '../http/support/outside.js';
-import { audit, click, MARKUP, sees, visit } from './browser.js';
+import { audit, boxOf, click, MARKUP, sees, visit } from './browser.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { paragraphsOf, savedFile, savedWord } from './word_file.js';
 
@@ -113,7 +113,11 @@ story('a folder that is no run is refused, and a bad file is named', async () =>
   await sees(page.getByRole('alert'), /values\.csv.*line 3/);
   folder.write('output/values.csv', 'term,estimate\nA,1\n');
   folder.write('output/.DS_Store', 'of macOS');
-  await choose();
+  const { x, y } = await boxOf(page.locator('.output-drop'));
+  const devTools = await page.context().newCDPSession(page);
+  const data = { items: [], files: [`${folder.path}/output`], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await devTools.send('Input.dispatchDragEvent', { type, x: x + 20, y: y + 20, data });
   await click(page, 'Add the run');
   await sees(page, 'Up to date · 1 value');
 });
