@@ -9,6 +9,7 @@ const TARGET_MS = 200;
 /** How long the checker reads each line. */
 const READING_MS = Number(process.argv[2] ?? 1500);
 const MOST_LINES = 12;
+const MOST_POLLS = 80;
 
 const papers = join(process.env['EVIDENCED_TEST_DATA'] ?? '', 'papers');
 
@@ -43,14 +44,17 @@ function measureKeys(): void {
   const costs: Cost[] = [];
   Object.assign(window, { costs });
   const markedPage = () => document.querySelector<HTMLElement>('.page:has(.quote-marks)')?.dataset['pageNumber'];
+  // The console's own listener has drawn the next line by the time that this one runs.
+  let [before, page] = [document.querySelector('.check.current'), markedPage()];
   function onKey({ timeStamp }: KeyboardEvent) {
-    const [before, page] = [document.querySelector('.check.current'), markedPage()];
     requestAnimationFrame(function poll() {
       const line = document.querySelector('.check.current[aria-busy=false]');
       if (!line || line === before || !document.querySelector('.page:has(canvas) .quote-marks'))
         return requestAnimationFrame(poll);
       const { port1, port2 } = new MessageChannel();
-      port1.onmessage = () => costs.push({ ms: performance.now() - timeStamp, turnsPage: markedPage() !== page });
+      const turnsPage = markedPage() !== page;
+      [before, page] = [line, markedPage()];
+      port1.onmessage = () => costs.push({ ms: performance.now() - timeStamp, turnsPage });
       return port2.postMessage(null);
     });
   }
@@ -68,6 +72,8 @@ const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
   browser = await launch();
 try {
   const costs: Cost[] = [];
+  // The main thread's processor time for each key, which other work on the machine changes little.
+  const processor: Cost[] = [];
   for (const [file, all] of readQuotes()) {
     const cells = all.filter((_, at) => at % Math.ceil(all.length / MOST_LINES) === 0);
     const questions = cells.map((_, at) => ({ id: `q${at}`, label: `Question ${at}`, kind: 'integer' as const }));
@@ -82,10 +88,19 @@ try {
     await page.goto(`${daemon.api}/app/#${path}?token=${ben.token}`);
     await currentLine(page).and(page.locator('[aria-busy=false]')).waitFor();
     await page.evaluate(measureKeys);
+    const session = await page.context().newCDPSession(page);
+    await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+    const busyMs = async () =>
+      1000 * (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')!.value;
     for (let keys = 1; keys < cells.length; keys++) {
       await page.waitForTimeout(READING_MS);
+      const busyBefore = await busyMs();
       await page.keyboard.press('1');
-      while ((await page.evaluate<number>('costs.length')) < keys) await page.waitForTimeout(250);
+      for (let polls = 0; (await page.evaluate<number>('costs.length')) < keys; polls++) {
+        if (polls === MOST_POLLS) throw new Error(`${file}: line ${keys + 1} was never drawn`);
+        await page.waitForTimeout(250);
+      }
+      processor.push({ ms: (await busyMs()) - busyBefore, turnsPage: false });
     }
     costs.push(...(await page.evaluate<Cost[]>('costs')));
     await page.context().close();
@@ -99,6 +114,7 @@ try {
     'on another',
     costs.filter(({ turnsPage }) => turnsPage),
   );
+  report('main thread', processor);
 } finally {
   await Promise.all([browser.close(), daemon.done()]);
 }
