@@ -43,11 +43,12 @@ struct evd_operation_view evd_operation_view_of(struct evd_call *call, const str
                                       .undoes = operation->undoes,
                                       .undone_by = operation->undone_by,
                                       .refusal = operation->refusal};
-    /* A mapping rewrites only the work that has the mapped option, so this count can tell a hidden answer. */
+    /* A mapping rewrites only the work that has the mapped option, so these can tell a hidden answer. */
     if (operation->kind.value == EVD_OPERATION_PUBLICATION && view.result != NULL && call->membership != NULL &&
         !evd_totals_are_visible(call->membership, EVD_SLOT_FORM, evd_uuid_nil())) {
         view.result = EVD_CHANGE(call, operation_result, view.result);
-        view.result->changed = 0;
+        view.result->changed = view.result->deferred = 0;
+        view.result->future_studies.count = 0;
     }
     view.progress = EVD_NEW(evd_call_arena(call), struct evd_operation_progress);
     *view.progress = progress_of(operation);

@@ -201,6 +201,9 @@ test("the manuscript's own cells and sentences need no label", () => {
   assert.equal(ownComment('In children under five\t6\t0%\tp = 0.42\t', before, after).length, 2);
   assert.deepEqual(ownComment('In adults\t6\t0%\tp = 0.99\t', before, after), []);
 
+  const counts = (first: string) => [printed('Bias', 'Death from stroke at 12 weeks', first, '3')];
+  assert.deepEqual(ownComment('Death from stroke at 12 weeks\t4\t3\t', counts('3'), counts('4')), []);
+
   const said = (text: string) => [printed('Falls', text)];
   const old = said('See Table 2 [3]. The variance within studies was 0.31 (Figure 4). It depended on 0.5 of them.');
   const hers = 'We say more. The variance within studies was 0.31 (Figure S9). It depended on 0.5 of them.';
@@ -221,7 +224,7 @@ test('a retyped test is found by its name, and a risk by the estimate beside it'
   ];
   const comment = (text: string) => commentOn(text, at(0.44, 130), at(0.03, 141));
   assert.deepEqual(comment("Peters' test gave P = 0.44."), ['Asymmetry', 'P: 0.44 is now 0.03.']);
-  assert.deepEqual(comment('There was no interaction (P = 0.44).'), []);
+  assert.deepEqual(comment('The test for interaction gave P = 0.44.'), []);
   assert.deepEqual(comment('RR 0.60 (0.40 to 0.90), from 130 per 1,000.'), ['Control', 'Risk: 130 is now 141.']);
   assert.deepEqual(comment('It affects 130 per 1,000.'), []);
 });

@@ -32,8 +32,11 @@ story('deciding a conflict asks before it drops an unsent message', async () => 
   await body(screening.decide(ben, study, 'exclude'));
   const page = await open(review.admin, `${at}/adjudicate/${screening.stage}/${study}`);
   await textbox(page, 'Write to the team').fill('Is this the pilot?');
+  await page.locator('.ballot-fields textarea').fill('A note');
   await page.getByRole('button', { name: /^Include/ }).click();
   await click(page, 'Keep editing');
+  await page.locator('.ballot-fields:enabled').waitFor();
+  assert.equal(await page.locator('.ballot-fields textarea').inputValue(), 'A note');
   assert.equal(await textbox(page, 'Write to the team').inputValue(), 'Is this the pilot?');
   assert.equal((await screening.read(review.admin, study)).outcome!.finalResult, 'Conflict');
 });

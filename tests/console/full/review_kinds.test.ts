@@ -65,6 +65,8 @@ story('outcomes are listed once, and a reviewer copies only the missing judgemen
   await click(page, 'Stroke · 0 of 6');
   await stroke.getByRole('radio', { name: 'High' }).nth(2).check();
   await click(stroke, 'Copy missing judgements from “Death”');
+  await sees(stroke, 'The worst domain suggests “High”');
+  await stroke.getByRole('radio', { name: 'Low' }).last().check();
   await sees(stroke, 'This is milder than “High”');
   assert.deepEqual(await stroke.locator('label:has(:checked)').allTextContents(), [
     'Low',

@@ -71,6 +71,7 @@ test('each reply is an answer or a named failure', async () => {
     [completion({ ...ANSWER, sentence: 2 }), 'invalid'],
     [completion({ ...ANSWER, answer: 'maybe' }), 'invalid'],
     [completion('I would exclude it.'), 'invalid'],
+    [completion(`<think>${JSON.stringify(ANSWER)} No.</think> Include.`), 'invalid'],
     [completion(ANSWER, { finish_reason: 'eos' }), 'exclude'],
     [completion(`<thought>It wants {reason, answer}.</thought>${JSON.stringify(ANSWER)}`), 'exclude'],
     [

@@ -86,7 +86,10 @@ function jsonIn(text: string): Record<string, unknown> | undefined {
 
 /** The answer is the last object, because a model may think aloud before it, or put it in a code fence. */
 function answerIn(content: unknown, sentenceCount: number): Omit<Reading, 'studyId'> {
-  const text = textIn(content).slice(-LONGEST_ANSWER);
+  const text = textIn(content)
+    .split(/<\/(?:think|thought)>/)
+    .at(-1)!
+    .slice(-LONGEST_ANSWER);
   const starts = [...text.matchAll(/\{/g)].map(({ index }) => index).reverse();
   const objects = starts.map((start) => jsonIn(text.slice(start, text.lastIndexOf('}') + 1)));
   const { answer, reason, sentence } = objects.find(Boolean) ?? {};

@@ -10,6 +10,9 @@ import type { Decision, VoteChoice } from '../../rules/vote';
 
 export type Entered = Pick<Decision, 'reason' | 'subReasons' | 'notes' | 'quotes'>;
 
+/** What `onDecide` or `onSkip` resolves to if the user has chosen to stay, so that her entries are kept. */
+export const DECLINED = Symbol('declined');
+
 export type BallotOptions = {
   profile: Schemas['ProfileView'];
   /** Names what is decided, such as the study. Its entries are kept until then, and start from `initial`. */
@@ -84,7 +87,7 @@ export function useBallot(options: BallotOptions): Ballot {
     const sent = onDecide?.(decision, hold);
     if (sent instanceof Promise) {
       setSentSubject(subject);
-      await sent.finally(() => setSentSubject(undefined));
+      if ((await sent.finally(() => setSentSubject(undefined))) === DECLINED) return;
     }
     setEdits(undefined);
   }
@@ -92,8 +95,7 @@ export function useBallot(options: BallotOptions): Ballot {
   async function skip(hold?: Hold) {
     if (new Blob([notes ?? '']).size > SKIP_NOTE_BYTES)
       throw new Error('This note is too long for a skip. Shorten it.');
-    await onSkip?.(notes, hold);
-    setEdits(undefined);
+    if ((await onSkip?.(notes, hold)) !== DECLINED) setEdits(undefined);
   }
 
   const commands: Ballot['commands'] = {

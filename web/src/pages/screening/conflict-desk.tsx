@@ -20,6 +20,7 @@ import { useLiveProfile } from './live-profile';
 import { MergedOutcomes } from './merged-outcomes';
 import { NextWorkLink } from './next-work-link';
 import { useVoters, type Voter } from './use-voters';
+import { DECLINED } from '../../components/votes/ballot';
 import { askToDiscard } from '../../ui/dialog';
 import { hasUnsavedInput } from '../../ui/unsaved';
 
@@ -69,7 +70,7 @@ export function ConflictDesk({ stage, study, last, isLastOpen, onResolved, onSki
 
   async function decide(decision: Decision) {
     if (overrules && !overruleReason.trim()) throw new Error('Say why you overrule the result first.');
-    if (!(await mayLeaveDiscussion())) return;
+    if (!(await mayLeaveDiscussion())) return DECLINED;
     const { record } = page.value!;
     const { decisionId } = await api.post(
       '/stages/{stage}/studies/{study}/adjudication',
@@ -79,7 +80,7 @@ export function ConflictDesk({ stage, study, last, isLastOpen, onResolved, onSki
     );
     // Whoever changes an earlier result came from the study's page.
     if (overrules || (isResolved && !last)) return navigate(link('studies', study));
-    await onResolved({ studyId: study, title: record.title, own, resolved: { ...decision, id: decisionId } });
+    return onResolved({ studyId: study, title: record.title, own, resolved: { ...decision, id: decisionId } });
   }
 
   if (hidden)
@@ -117,8 +118,8 @@ export function ConflictDesk({ stage, study, last, isLastOpen, onResolved, onSki
             baseDecision={inForce?.id}
             offersMaybe={false}
             onDecide={isForOthers ? undefined : decide}
-            onSkip={onSkip && (async () => (await mayLeaveDiscussion()) && onSkip())}
-            onUndo={undone && (() => onUndo(undone))}
+            onSkip={onSkip && (async () => ((await mayLeaveDiscussion()) ? onSkip() : DECLINED))}
+            onUndo={undone && (async () => (await mayLeaveDiscussion()) && onUndo(undone))}
             votes={<ConflictVotes voters={voters} profile={profile!} />}
           >
             {!overrules && <PartnerNote />}

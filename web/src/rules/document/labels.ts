@@ -75,8 +75,8 @@ const TESTS = Object.entries({
   peters: /\bPeters/,
   pustejovskyRodgers: /\b(?:Egger|Pustejovsky)/,
   begg: /\bBegg/,
-  subgroups: /subgroup differences?|between (?:the )?subgroups|interaction/i,
-  moderators: /moderator|meta-regression/i,
+  subgroups: /subgroup differences?|between (?:the )?subgroups|test (?:for|of) interaction/i,
+  moderators: /test of (?:the )?moderators?/i,
 });
 
 /** The label of a named test's p value, or of a risk beside an estimate. */

@@ -117,8 +117,10 @@ export function ownTextReader(before: Printed[], after: Printed[]): (typed: stri
 
   function textPassages(hers: Sentence[], { printed, sentences }: Own): OwnPassage[] {
     const unmet = [...sentences];
-    return hers.flatMap((sentence) => {
-      const at = unmet.findIndex(({ key }) => key === sentence.key);
+    // A whole row is compared by position, because a corrected cell may equal another's old number.
+    const isWholeRow = printed.texts.length > 1 && hers.length === sentences.length;
+    return hers.flatMap((sentence, position) => {
+      const at = unmet.findIndex((each) => each.key === sentence.key && (!isWholeRow || each === sentences[position]));
       const [was] = at < 0 ? [] : unmet.splice(at, 1);
       if (!was || !presentSlots.has(was.slot)) return [];
       const now = successorOf(was, oldSlots.get(was.slot)!, presentSlots.get(was.slot)!);
