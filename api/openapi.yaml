@@ -54999,6 +54999,9 @@ components:
           maxLength: 60000
           x-max-bytes: 60000
           description: The prompt.
+        temperatureZero:
+          type: boolean
+          description: Every request sets the temperature to 0.
         startedBy:
           type: string
           format: uuid
@@ -55761,7 +55764,8 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Records that its sweeps rewrote.
+          description: Records that its sweeps rewrote. For a publication, this and what it put off are hidden as 0, unless you
+            may see all open work.
         deferred:
           type: integer
           format: int64
@@ -57406,6 +57410,11 @@ components:
           type: string
           format: date-time
           description: When the person was disabled. Absent if they are enabled.
+        signInName:
+          type: string
+          maxLength: 254
+          x-max-bytes: 254
+          description: What the person signs in as with a password. It tells people of one name apart.
     PersonalTokenReceipt:
       type: object
       description: A new personal token, which cannot be shown again.
@@ -66121,6 +66130,11 @@ components:
           maxLength: 60000
           x-max-bytes: 60000
           description: All that the model gets besides the study.
+        temperatureZero:
+          type:
+            - boolean
+            - "null"
+          description: Every request sets the temperature to 0. The supplement says so.
       additionalProperties: false
     StartUpdateRequest:
       type: object
