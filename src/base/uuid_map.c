@@ -2,10 +2,11 @@
 
 #include "evidenced/base/uuid_map_digest.h"
 
+/* A bucket is a digital search tree, so that a map far beyond its expected count stays logarithmic. */
 struct evd_uuid_map_node {
     evd_uuid key;
     void *value;
-    struct evd_uuid_map_node *next;
+    struct evd_uuid_map_node *children[2];
 };
 
 void evd_uuid_map_init(struct evd_uuid_map *map, struct evd_arena *arena, size_t expected_count) {
@@ -23,8 +24,8 @@ static struct evd_uuid_map_node **find(const struct evd_uuid_map *map, evd_uuid 
     uint32_t hash;
     memcpy(&hash, key.bytes + sizeof key.bytes - sizeof hash, sizeof hash);
     struct evd_uuid_map_node **link = &map->buckets[hash % map->bucket_count];
-    while (*link != NULL && !evd_uuid_equal((*link)->key, key))
-        link = &(*link)->next;
+    for (size_t bits = hash / map->bucket_count; *link != NULL && !evd_uuid_equal((*link)->key, key); bits /= 2)
+        link = &(*link)->children[bits % 2];
     return link;
 }
 
@@ -54,14 +55,20 @@ bool evd_uuid_map_add(struct evd_uuid_map *set, evd_uuid key) {
     return true;
 }
 
+/* The recursion is at most 32 deep, because only the hash's set bits lead to a second child. */
+static void digest_tree(const struct evd_uuid_map_node *node, evd_uuid *digest) {
+    for (; node != NULL; node = node->children[0]) {
+        const struct evd_text key = evd_uuid_part(&node->key);
+        const evd_uuid term = evd_uuid_derive("mapKey", &key, 1);
+        for (size_t at = 0; at < sizeof digest->bytes; at++)
+            digest->bytes[at] ^= term.bytes[at]; /* no key comes twice */
+        digest_tree(node->children[1], digest);
+    }
+}
+
 evd_uuid evd_uuid_map_digest(const struct evd_uuid_map *map) {
     evd_uuid digest = evd_uuid_nil();
     for (size_t i = 0; i < map->bucket_count; i++)
-        for (const struct evd_uuid_map_node *node = map->buckets[i]; node != NULL; node = node->next) {
-            const struct evd_text key = evd_uuid_part(&node->key);
-            const evd_uuid term = evd_uuid_derive("mapKey", &key, 1);
-            for (size_t at = 0; at < sizeof digest.bytes; at++)
-                digest.bytes[at] ^= term.bytes[at]; /* no key comes twice */
-        }
+        digest_tree(map->buckets[i], &digest);
     return digest;
 }
