@@ -184,9 +184,29 @@ test('a picture is marked if a number inside it has changed', () => {
   assert.deepEqual(ownComment(text, plot('Lee 0.61'), plot('Lee 0.64')), [
     'Replace this figure.',
     'Falls',
-    'Its numbers have changed. Ignore this if you have already replaced it.',
+    'It has changed. Ignore this if you have already replaced it.',
   ]);
   assert.deepEqual(ownComment(text, plot('Lee 0.61'), plot('Li 0.61')), []);
+});
+
+test('pictures with one alternative text are told apart by their captions, and an upload by its bytes', () => {
+  const plots = (drawn: string, uploaded: string): Printed[] => [
+    { ...printed('Falls.', 'A plot.'), drawn },
+    { ...printed('Pain.', 'A plot.'), drawn: '1' },
+    { ...printed('Network.', 'Net'), drawn: '', uploaded },
+  ];
+  const passagesOf = ownTextReader(plots('1', 'a'), plots('2', 'b'));
+  assert.deepEqual(
+    [passagesOf('A plot.', 'Figure 2. Falls.'), passagesOf('A plot.', 'Figure 3. Pain.'), passagesOf('Net')].map(
+      ({ length }) => length,
+    ),
+    [1, 0, 1],
+  );
+});
+
+test('a short row is ours if all its cells are', () => {
+  const row = (value: string) => [printed('Values', 'tau2', value)];
+  assert.deepEqual(ownComment('tau2\t0.06\t', row('0.06'), row('0.04')), ['Values', 'The manuscript now has “0.04”.']);
 });
 
 test("the manuscript's own cells and sentences need no label", () => {
@@ -244,7 +264,7 @@ test('a count names each analysis that has the same total', () => {
   const same = sized('B', 0.6, 7, 7);
   assert.deepEqual(
     commentOn('RR 0.60 (0.40 to 0.90; 7 trials)', [sized('A', 0.6, 7, 7), same], [sized('A', 0.6, 6, 6), same]),
-    ['A; or B', 'For A, Studies: 7 is now 6.', 'For B, Studies: 7 is up to date.'],
+    ['A; or B', 'For A, Studies: 7 is now 6.', 'For B, Studies: 7 has not changed.'],
   );
 });
 

@@ -100,7 +100,7 @@ test('a run reaches the paper, is outdated by a correction, and is replaced', { 
   await click(page, 'Check my document');
   await checked(page, paper);
   await sees(page, /Influence of each study.* is outdated/);
-  await sees(page, 'The cells of your scripts’ tables are not checked.');
+  await sees(page, 'Your scripts’ tables are checked only in rows that you have not rewritten.');
   await openScript(page);
   await sees(page, 'Outdated: one study has changed since the script read it');
   assert.deepEqual(await page.locator('.study-changes dt').allInnerTexts(), ['Jamrozik 1984']);

@@ -26,7 +26,7 @@ export function ScriptsNote() {
       ))}
       {withTables.length > 0 && (
         <Note>
-          The cells of your scripts’ tables are not checked. Take them from a new download:{' '}
+          Your scripts’ tables are checked only in rows that you have not rewritten. Take them from a new download:{' '}
           {withTables.map(({ synthesis }) => synthesis.definition.name).join('; ')}.
         </Note>
       )}

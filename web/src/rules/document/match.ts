@@ -22,7 +22,7 @@ import {
   type Estimate,
 } from './estimates';
 import { countsMeant, labelOf, loneLabelOf, OTHER_REVIEW, type Label } from './labels';
-import type { OwnPassage } from './own-text';
+import type { OwnPassage, OwnTextReader } from './own-text';
 import { distance, numbersIn, plainText, type Bracket, type TypedNumber } from './typed-numbers';
 import { historiesOf, holdsNoEffect, loneNumberOf, type Count, type History, type Result, type Values } from './values';
 
@@ -327,7 +327,7 @@ export function findStaleNumbers(
   paragraphs: string[],
   before: Values,
   after: Values,
-  ownPassagesOf: (typed: string) => OwnPassage[] = () => [],
+  ownPassagesOf: OwnTextReader = () => [],
 ): Findings {
   const histories = historiesOf(before.results, after.results);
   const lists = {
@@ -345,7 +345,7 @@ export function findStaleNumbers(
       ...paragraph.anchors.flatMap((anchor) => estimateMark(paragraph, anchor)),
       ...staleNumberMarks(paragraph, known),
     ];
-    const passages = ownPassagesOf(paragraph.typed);
+    const passages = ownPassagesOf(paragraph.typed, paragraphs[paragraph.index + 1]);
     for (const { latest } of citedByValue(paragraph, passages, lone)) cited.add(latest.id);
     return [...stale, ...ownMarks(paragraph, passages, stale)].sort((a, b) => a.start - b.start);
   });

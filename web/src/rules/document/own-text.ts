@@ -11,6 +11,8 @@ export type Printed = {
   texts: { slot: string; text: string }[];
   /** The text inside a picture. */
   drawn?: string;
+  /** The whole of a picture that was uploaded, whose text cannot be read. */
+  uploaded?: string;
 };
 
 /** `now` is today's sentence. It is empty for a picture, and undefined if the manuscript has lost the sentence. */
@@ -84,10 +86,12 @@ function changedPositions({ numbers }: Sentence, now?: Sentence): number[] {
   return numbers.flatMap(({ value }, at) => (isChanged(value, at) ? at : []));
 }
 
-const drawnNumbers = ({ drawn = '' }: Printed) => String(plainText(drawn).match(/-?\d[\d.]*/g));
+const drawingOf = ({ drawn = '', uploaded }: Printed) => uploaded ?? String(plainText(drawn).match(/-?\d[\d.]*/g));
 
-/** Gives a function that finds the changed passages of one paragraph, table row or picture of her document. */
-export function ownTextReader(before: Printed[], after: Printed[]): (typed: string) => OwnPassage[] {
+/** Finds the changed passages of one paragraph, table row or picture of her document. `next` may be its caption. */
+export type OwnTextReader = (typed: string, next?: string) => OwnPassage[];
+
+export function ownTextReader(before: Printed[], after: Printed[]): OwnTextReader {
   const [old, present] = [before.map(ownOf), after.map(ownOf)] as [Own[], Own[]];
   const bySlot = (owns: Own[]) =>
     indexOf(
@@ -96,6 +100,7 @@ export function ownTextReader(before: Printed[], after: Printed[]): (typed: stri
     );
   const [oldSlots, presentSlots] = [bySlot(old), bySlot(present)];
   const drawings = new Map(after.map((printed) => [printed.texts[0]?.slot, printed]));
+  const pictures = indexOf(before, ({ drawn, texts }) => (drawn === undefined ? [] : [texts[0]!.text]));
   const byKey = (owns: Own[]) => indexOf(owns, ({ sentences }) => sentences.map(({ key }) => key));
   const [oldKeys, presentKeys] = [byKey(old), byKey(present)];
 
@@ -104,14 +109,23 @@ export function ownTextReader(before: Printed[], after: Printed[]): (typed: stri
     const shared = new Map<Own, number>();
     for (const key of new Set(hers.map((sentence) => sentence.key)))
       for (const own of index.get(key) ?? []) shared.set(own, (shared.get(own) ?? 0) + key.length);
+    // A whole row is ours however short it is.
+    for (const [own, characters] of shared)
+      if (
+        hers.length > 1 &&
+        own.sentences.length === hers.length &&
+        own.sentences.every(({ key }, at) => key === hers[at]!.key)
+      )
+        shared.set(own, Math.max(characters, LEAST_SHARED_CHARACTERS));
     const most = [...shared.values()].reduce((a, b) => Math.max(a, b), LEAST_SHARED_CHARACTERS);
     return [[...shared].flatMap(([own, characters]) => (characters === most ? own : [])), most];
   }
 
-  function picturePassages(typed: string, { printed }: Own): OwnPassage[] {
-    const { slot, text } = printed.texts[0]!;
-    const now = drawings.get(slot);
-    if (text !== typed || !now || drawnNumbers(now) === drawnNumbers(printed)) return [];
+  /** Plots of several analyses can have one alternative text, and then only the caption tells them apart. */
+  function picturePassages(typed: string, next: string, alike: Printed[]): OwnPassage[] {
+    const [printed] = alike.length === 1 ? alike : alike.filter(({ name }) => next.endsWith(name));
+    const now = printed && drawings.get(printed.texts[0]!.slot);
+    if (!now || drawingOf(now) === drawingOf(printed)) return [];
     return [{ sentence: { start: 0, end: typed.length }, numbers: [], reprints: [{ name: printed.name, now: '' }] }];
   }
 
@@ -129,15 +143,16 @@ export function ownTextReader(before: Printed[], after: Printed[]): (typed: stri
     });
   }
 
-  return (typed) => {
+  return (typed, next = '') => {
+    if (pictures.has(typed)) return picturePassages(typed, next, pictures.get(typed)!);
     const hers = sentencesOf(typed);
     const [owns, characters] = likeliest(hers, oldKeys);
     const [pasted, pastedCharacters] = likeliest(hers, presentKeys);
     const isSame = (own: Own) => pasted.some(({ printed }) => printed.texts[0]!.slot === own.printed.texts[0]!.slot);
     // What she has pasted from today's manuscript may be another analysis's text.
     const passages = owns
-      .filter((own) => pastedCharacters <= characters || isSame(own))
-      .flatMap((own) => (own.printed.drawn === undefined ? textPassages(hers, own) : picturePassages(typed, own)));
+      .filter((own) => own.printed.drawn === undefined && (pastedCharacters <= characters || isSame(own)))
+      .flatMap((own) => textPassages(hers, own));
     return [...indexOf(passages, ({ sentence }) => [String(sentence.start)]).values()].map((same) => ({
       ...same[0]!,
       reprints: same.flatMap(({ reprints }) => reprints),

@@ -43,11 +43,11 @@ function namesOf(subjects: Mark['subjects']): string {
 
 function presentOf(now: string, formats: string[]): string {
   if (now === 'none') return 'is no longer in the review';
-  return now === 'unchanged' ? 'is up to date' : `is now ${withMinus(inHerFormat(now, formats))}`;
+  return now === 'unchanged' ? 'has not changed' : `is now ${withMinus(inHerFormat(now, formats))}`;
 }
 
 function ownLines({ state, subjects }: Mark): string[] {
-  if (state === 'redrawn') return ['Its numbers have changed. Ignore this if you have already replaced it.'];
+  if (state === 'redrawn') return ['It has changed. Ignore this if you have already replaced it.'];
   const presents = [...new Set(subjects.map(({ now }) => now))].slice(0, MOST_NAMES);
   return presents.map((now) =>
     now === 'none' ? 'The manuscript no longer says this.' : `The manuscript now has “${now.replace(/\.$/, '')}”.`,

@@ -34,6 +34,7 @@ function ofFigure(figure: Figure): Printed[] {
     name,
     texts: [{ slot: `${figure.id} page ${at}`, text: altText(figure, at) }],
     drawn: svg.replace(/<[^>]*>/g, ' '),
+    uploaded: figure.kind === 'outside' ? svg : undefined,
   }));
   return [...pictures, paragraph(name, `${figure.id} caption`, figure.caption)];
 }
