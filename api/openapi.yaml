@@ -44007,7 +44007,8 @@ components:
             has an n.
     ComparisonView:
       type: object
-      description: A task's candidates. Only a caller who wrote one of them, or who checks the only one, is told the authors.
+      description: A task's candidates. Only a caller who wrote one of them, or who checks the only one that the form needs,
+        is told the authors.
       required:
         - task
         - inputEtag
@@ -56905,6 +56906,9 @@ components:
           type: boolean
           description: The review was imported from a file, and has had no new study and no vote since. The step was taken
             elsewhere, so it is `optional`.
+        checking:
+          type: boolean
+          description: The form asks for checks, so each of its `comparisons` includes one.
         done:
           type: integer
           format: int64

@@ -12,7 +12,7 @@ import { exported, flatten } from './support/results.js';
 import { estimatesOf, importFile, revManFile } from './support/revman.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
-import { Standing, trial } from './support/standing.js';
+import { KEEP, Standing, trial } from './support/standing.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
@@ -194,4 +194,72 @@ test('checks need a form that asks for them, and that needs the activated level'
     const problem = await admin.refused('Refused', 'POST', `${path}/${route}`, { body: { ...more, checking: true } });
     assert.equal(problem['reason'], 'notActivated');
   }
+});
+
+test('an outcome that was removed before the check makes its study unchecked while it is listed again', async () => {
+  const { made, review, path, cleo } = await withThirdTrial();
+  const standing = async (query = '') => {
+    const rows = parseRecords(await exported(review, `answers.csv?gold=true${query}`));
+    return {
+      checkedBy: (await gold(review, path)).checkedBy,
+      isExportedAsChecked: rows.some((row) => row['gold/checkedBy']),
+      todo: await comparisonsOf(made, cleo),
+      findings: await made.findings(),
+      methods: /nobody has checked yet \(n = (\d)\)/.exec(await collection(review))![1],
+    };
+  };
+  const checked = {
+    checkedBy: [cleo.id],
+    isExportedAsChecked: true,
+    todo: 2,
+    findings: [`goldUnchecked First,Second: ${UNCHECKED}`],
+    methods: '2',
+  };
+  const unchecked = {
+    checkedBy: undefined,
+    isExportedAsChecked: false,
+    todo: 3,
+    findings: [`goldUnchecked First,Second,Third: ${UNCHECKED}`],
+    methods: '3',
+  };
+  await made.publish({ outcomes: ['Death'] }, KEEP);
+  assert.ok(!(await check(cleo, path)).includes('Stroke'));
+  assert.deepEqual(await standing(), checked);
+  await made.publish({ outcomes: ['Death', 'Falls'] }, KEEP);
+  assert.deepEqual(await standing(), checked);
+  const earlier = (await made.now()).replace('?', '&');
+
+  await made.publish({ outcomes: ['Death', 'Stroke'] }, KEEP);
+  assert.deepEqual(await standing(), unchecked);
+  assert.ok((await standing(earlier)).isExportedAsChecked);
+  await verified(review);
+  await made.publish({ outcomes: ['Death'] }, KEEP);
+  assert.deepEqual(await standing(), checked);
+  await made.publish({ outcomes: ['Death', 'Stroke'] }, KEEP);
+  assert.deepEqual(await check(cleo, path), ['Stroke']);
+  assert.deepEqual(await standing(), checked);
+  await verified(review);
+});
+
+test('a query stays on the to-do list while its study waits for a check', async () => {
+  const { made } = await withThirdTrial();
+  await made.query(10);
+  const { todo, steps }: Schemas['Overview'] = await made.get('overview?complete=true');
+  assert.deepEqual(
+    todo
+      .filter(({ step }) => step === 'comparison')
+      .map(({ kind, count }) => `${count} ${kind}`)
+      .sort(),
+    ['1 queries', '2 comparisons'],
+  );
+  assert.equal(steps.find(({ kind }) => kind === 'comparison')!.checking, true);
+});
+
+test('a checker is told who extracted only if no second extraction is due', async () => {
+  const { made, review, path } = await withThirdTrial();
+  const cleo = await review.member('reconciler');
+  await body(made.ada.ask('PUT', '/v1/me', { body: { name: 'Ada' } }));
+  assert.equal((await body(cleo.get(`${path}/task`))).names[0].name, 'Ada');
+  await askForChecks(review, { reviewers: 2 });
+  assert.equal((await body(cleo.get(`${path}/task`))).names, undefined);
 });

@@ -300,7 +300,7 @@ types:
       digest: "Of the values that were confirmed."
       checkedBy: "Who confirmed them."
   comparison_view:
-    description: A task's candidates. Only a caller who wrote one of them, or who checks the only one, is told the authors.
+    description: A task's candidates. Only a caller who wrote one of them, or who checks the only one that the form needs, is told the authors.
     members:
       task: "The task."
       inputsChanged: "The candidates changed after they were pinned. Start again to see them."

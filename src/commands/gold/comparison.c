@@ -67,7 +67,9 @@ static void read_sessions(struct evd_call *call, struct comparing *state) {
 
 static void want_authors(struct evd_call *call, struct comparing *state) {
     const struct evd_comparison *comparison = &state->comparison;
-    const bool is_check = state->form->checking && comparison->candidate_count == 1; /* there is nobody to favour */
+    /* There is nobody to favour. If a second extraction were due, the name would tell the two apart later. */
+    const bool is_check =
+        state->form->checking && state->form->capacity->target == 1 && comparison->candidate_count == 1;
     if (!is_check && evd_comparison_candidate(comparison, call->caller) == NULL) return;
     state->authors = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_person *, comparison->candidate_count);
     for (size_t i = 0; i < comparison->candidate_count; i++)

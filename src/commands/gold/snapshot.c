@@ -223,7 +223,7 @@ void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read,
         if (publication->targets[i] != NULL && !keeps_value(publication, publication->targets[i]))
             evd_query_close(call, task, EVD_CHANGE(call, gold_query, publication->queries[i]), EVD_QUERY_ADDRESSED);
     task->settled_for = publication->settles;
-    task->is_checked = snapshot->is_checked;
+    evd_task_note_checks(task, snapshot, read->form, evd_call_arena(call));
     task->retraction = evd_uuid_nil();
     if (evd_uuid_is_nil(snapshot->saved)) task->saved = evd_uuid_nil();
     if (snapshot->retraction.size_bytes > 0) {

@@ -74,6 +74,7 @@ struct evd_outcome evd_gold_refuse_reader(const struct evd_call *call, const str
 }
 
 struct gold {
+    struct evd_uuids added_items; /* the form's */
     const struct evd_study *study;
     const struct evd_gold_snapshot *snapshot;
     const struct evd_gold_query *queries[EVD_LIMIT_OPEN_QUERIES];
@@ -118,6 +119,7 @@ static void gold_read(struct evd_call *call) {
     evd_answers_read(call, &state->answers);
     if (state->snapshot != NULL) state->shown = evd_old_gold_sizes_read(call, state->snapshot, &state->answers);
     state->renames = evd_renames_read(call, form);
+    if (form != NULL) state->added_items = form->added_items;
     if (state->snapshot != NULL && state->snapshot->form_version > 1)
         state->sought_seq = evd_gold_left_open_seq(evd_gold_inputs_read(call, state->snapshot));
     const struct evd_gold_subject subject = {state->study, state->snapshot, state->answers.revisions};
@@ -147,7 +149,7 @@ static void gold_derive(struct evd_call *call) {
                                  .retraction = snapshot->retraction,
                                  .reason = snapshot->reason,
                                  .checks = {snapshot->checks.items, snapshot->checks.count},
-                                 .checkers = evd_gold_checkers(snapshot, evd_call_arena(call)),
+                                 .checkers = evd_gold_checkers(snapshot, state->added_items, evd_call_arena(call)),
                                  .outdated = state->state == EVD_GOLD_OUTDATED ||
                                              evd_task_state_of(state->study, call->ids.form) != EVD_TASK_RECONCILED};
     view.answers.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_gold_answer, state->shown.count);

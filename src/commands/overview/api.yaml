@@ -99,6 +99,7 @@ types:
       partial: More may wait than is listed. Request `complete=true`.
       blinded: The caller may not see all that waits. In screening, `done` then counts a reviewer's own votes, and for others the studies with a vote.
       asImported: The review was imported from a file, and has had no new study and no vote since. The step was taken elsewhere, so it is `optional`.
+      checking: The form asks for checks, so each of its `comparisons` includes one.
       done: Studies that are imported, decided, retrieved, extracted or reconciled; or the number of analyses.
       total: Out of how many. 0 for duplicates and checks, and while a stage is not counted.
       notRetrieved: In the step `fullTexts`, the studies that are marked as not retrieved. `total` does not count them.

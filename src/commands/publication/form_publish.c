@@ -7,6 +7,7 @@
 #include "evidenced/domain/forms/form_change.h"
 #include "evidenced/domain/forms/measure.h"
 #include "evidenced/domain/forms/outcome_list.h"
+#include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/forms.h"
 
@@ -163,6 +164,8 @@ static void publish_derive(struct evd_call *call) {
     evd_definition_guard_write(call, state->guard);
     EVD_INSERT_RECORD(call, form_version, version);
     form->published_seq = version->seq;
+    if (state->next->previous != NULL)
+        evd_form_note_added_items(form, evd_definition_version(state->next->previous), version, evd_call_arena(call));
     evd_plan_update_write(call, state->analyses);
     if (state->changed_draft != NULL) {
         EVD_REPLACE_RECORD(call, form_draft, state->changed_draft);

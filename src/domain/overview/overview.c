@@ -260,6 +260,7 @@ static void count_comparison(const struct builder *builder, const struct evd_ove
     const struct evd_own_totals own = stage->totals->own, theirs = colleagues_in(stage);
     const struct evd_step_totals *totals = stage->totals->tasks;
     const evd_uuid form = stage->rules->settings->form;
+    step->checking = stage->rules->form != NULL && stage->rules->form->checking;
     step->is_blinded = totals == NULL || !may(builder, EVD_CAN_EXPORT); /* only the checks find corrections */
     if (totals == NULL) return;
     if (!is_completed(stage)) {

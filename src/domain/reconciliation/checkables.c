@@ -194,6 +194,7 @@ static struct growing_item *item_named(struct item_search *search, struct evd_ch
         .question = name.question, .list = list, .outcome = name.is_listed ? name.outcome : EVD_TEXT("")};
     found = *EVD_LIST_APPEND(search->arena, search->found) = EVD_NEW(search->arena, struct growing_item);
     found->item = name;
+    found->item.form_key = evd_form_item_key(name.is_listed ? list : name.question, item.outcome);
     found->item.is_removed = evd_item_is_removed(comparison->definition, &item) ||
                              (comparison->published != NULL && evd_item_is_removed(comparison->published, &item));
     evd_uuid_map_put(&search->by_key, key, found);
@@ -224,6 +225,7 @@ static void add_outcome_instance(struct item_search *search, const struct check_
                                        .is_listed = is_listed};
     struct growing_item *outcome = item_named(search, name, is_listed ? node->pick->question : EVD_TEXT(""));
     add_part(search, outcome, node->parent->place, node->content);
+    outcome->item.has_answers = true;
     *EVD_LIST_APPEND(search->arena, outcome->item.instances) = answer->path[answer->path_count - 1].element;
     if (!is_listed)
         add_part(search, question_item(search, answer->question), node->parent->place, value_hash(search, node));
@@ -273,11 +275,13 @@ static void find_items(struct item_search *search) {
             add_listed_outcomes(search, question, holder_of(search, question));
     for (const struct check_node *node = search->nodes; node < search->nodes + search->node_count; node++) {
         if (node->parent->is_in_outcome) continue;
-        if (node->is_in_outcome)
+        if (node->is_in_outcome) {
             add_outcome_instance(search, node);
-        else
-            add_part(search, question_item(search, node->answer->question), node->parent->place,
-                     value_hash(search, node));
+            continue;
+        }
+        struct growing_item *item = question_item(search, node->answer->question);
+        add_part(search, item, node->parent->place, value_hash(search, node));
+        item->item.has_answers = true;
     }
 }
 

@@ -140,9 +140,10 @@ enum evd_task_state evd_task_state_of(const struct evd_study *study, evd_uuid fo
 }
 
 bool evd_task_needs_check(const struct evd_study *study, evd_uuid form) {
-    return sessions_of(study, form)->checking && !evd_task_find(study, form)->is_checked &&
-           evd_task_state_of(study, form) == EVD_TASK_RECONCILED && is_ready(study, form) &&
-           !evd_task_awaits_additions(study, form);
+    const struct evd_gold_task *task = evd_task_find(study, form);
+    const bool is_checked = task->is_checked && !task->has_restored_item;
+    return sessions_of(study, form)->checking && !is_checked && evd_task_state_of(study, form) == EVD_TASK_RECONCILED &&
+           is_ready(study, form) && !evd_task_awaits_additions(study, form);
 }
 
 bool evd_task_is_offered_to(const struct evd_study *study, evd_uuid form, evd_uuid person) {
@@ -221,6 +222,10 @@ static bool are_sessions_in(const struct evd_study *study, evd_uuid form) {
 struct evd_outcome evd_task_refuse_reviewer(const struct evd_study *study, const struct evd_form *form,
                                             evd_uuid person) {
     if (evd_task_reviewer(study, form->base.id, person)->version_seq == 0) return evd_ok();
+    if (!form->consensus && form->checking)
+        return evd_refused(EVD_REASON_REVIEWED_THE_STUDY,
+                           EVD_TEXT("You extracted this study, so a colleague has to check it. To let you finalise it "
+                                    "unchecked, an administrator can turn on consensus for the form."));
     if (!form->consensus)
         return evd_refused(
             EVD_REASON_REVIEWED_THE_STUDY,

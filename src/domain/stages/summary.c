@@ -1,9 +1,11 @@
 #include "evidenced/domain/stages/summary.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/capacity.h"
+#include "evidenced/records/list.h"
 
 #include <assert.h>
 
@@ -89,6 +91,17 @@ static struct evd_stage_projection projection_of(evd_uuid stage, const struct ev
                                          .ready = entry->ready};
 }
 
+static void note_restored_items(struct evd_canonical_summary *summary, const struct evd_form *form,
+                                struct evd_arena *arena) {
+    for (size_t i = 0; i < summary->tasks.count; i++) {
+        const struct evd_gold_task *old = &summary->tasks.items[i];
+        if (!evd_uuid_equal(old->form, form->base.id)) continue;
+        struct evd_gold_task task = *old;
+        task.has_restored_item = evd_exempt_item_is_restored(task.exempt_items, form->added_items);
+        if (task.has_restored_item != old->has_restored_item) EVD_LIST_PUT(arena, summary->tasks, old, &task);
+    }
+}
+
 struct evd_canonical_summary *evd_summary_with(const struct evd_canonical_summary *before, const struct evd_form *form,
                                                const struct evd_form_summary *entry, struct evd_arena *arena) {
     static const struct evd_canonical_summary none;
@@ -108,6 +121,7 @@ struct evd_canonical_summary *evd_summary_with(const struct evd_canonical_summar
             after->stages.items[after->stages.count++] = old->stages.items[i];
     for (size_t i = 0; i < form->bound_stages.count; i++)
         after->stages.items[after->stages.count++] = projection_of(form->bound_stages.items[i], entry);
+    note_restored_items(after, form, arena);
     return after;
 }
 

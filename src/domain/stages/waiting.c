@@ -108,8 +108,8 @@ static enum part task_part(const struct evd_waiting_study *study) {
     const struct evd_progress_fact *fact = study->form.fact;
     if (fact == NULL) return OUTSIDE;
     if (is_in(fact, EVD_COUNTED_DONE) && !fact->is_reconciled && !study->awaits_additions) return OPEN;
-    if (fact->needs_check) return OPEN;
     if (fact->is_queried) return UNSETTLED;
+    if (fact->needs_check) return OPEN;
     if (!study->form.is_opened) return OUTSIDE;
     return fact->is_reconciled ? DONE : NOT_DUE;
 }

@@ -40,9 +40,10 @@ static void end_header(struct evd_sheet_writer *writer, const struct evd_export 
     evd_sheet_end_row(writer);
 }
 
-static void write_checkers(struct evd_sheet_writer *writer, const struct evd_gold_snapshot *gold) {
+static void write_checkers(struct evd_sheet_writer *writer, const struct evd_export *export,
+                           const struct evd_gold_snapshot *gold) {
     struct evd_arena *arena = writer->csv.buffer->arena;
-    const struct evd_uuids checkers = evd_gold_checkers(gold, arena);
+    const struct evd_uuids checkers = evd_gold_checkers(gold, export->form_items, arena);
     const struct evd_texts ids = {EVD_NEW_ARRAY(arena, struct evd_text, checkers.count), checkers.count};
     for (size_t i = 0; i < checkers.count; i++) {
         char *id = evd_arena_alloc(arena, EVD_UUID_TEXT_BYTES + 1);
@@ -55,7 +56,7 @@ static void write_checkers(struct evd_sheet_writer *writer, const struct evd_gol
 static void end_row(struct evd_sheet_writer *writer, const struct evd_export *export,
                     const struct evd_export_entry *entry) {
     if (export->part->is_gold) evd_sheet_text(writer, evd_name_text(&evd_names_gold_state, entry->gold_state));
-    if (export->has_checks) write_checkers(writer, entry->gold);
+    if (export->has_checks) write_checkers(writer, export, entry->gold);
     if (export->part->has_metadata)
         evd_sheet_text(writer, evd_study_is_retracted(entry->study) ? EVD_TEXT("true") : EVD_TEXT("false"));
     evd_sheet_end_row(writer);

@@ -36,9 +36,10 @@ struct evd_export_entry {
 struct evd_export {
     struct evd_dataset dataset;
     struct evd_text form_name;
-    bool has_checks;                                 /* it is of gold, and the form had asked for checks by the cut */
-    struct evd_text *cells;                          /* of a row being written: one a column */
-    int64_t published_seq, unread_seq;               /* versions from this one down are not in the dataset yet */
+    bool has_checks;                   /* it is of gold, and the form had asked for checks by the cut */
+    struct evd_uuids form_items;       /* with `has_checks`: the keys of the version that was published then */
+    struct evd_text *cells;            /* of a row being written: one a column */
+    int64_t published_seq, unread_seq; /* versions from this one down are not in the dataset yet */
     evd_uuid after_study, after_form, after_session; /* the head the walk goes on behind; nil: from the beginning */
     struct {
         evd_uuid study, session, version;

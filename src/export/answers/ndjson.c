@@ -40,7 +40,7 @@ static void write_head(const struct evd_export *export, const struct evd_export_
                                        .saved_at = version->saved_at,
                                        .gold_state = entry->gold_state,
                                        .by_consensus = export->part->is_gold && entry->gold->by_consensus};
-    if (export->has_checks) record.checkers = evd_gold_checkers(entry->gold, out->arena);
+    if (export->has_checks) record.checkers = evd_gold_checkers(entry->gold, export->form_items, out->arena);
     if (entry->author != NULL && entry->author->name.size_bytes > 0) record.reviewer_name = entry->author->name;
     evd_buffer_add_byte(out, '{');
     evd_json_write_members(&evd_type_export_record, &record, out);

@@ -53,6 +53,8 @@ static struct evd_outcome refuse_columns(struct evd_call *call, struct evd_expor
         export->published_seq = export->unread_seq - 1;
         return evd_ok();
     }
+    if (export->has_checks && page->version != NULL && page->version->seq == export->published_seq)
+        export->form_items = evd_form_item_keys(page->version, export->dataset.arena);
     bool fits = page->version == NULL || evd_dataset_add(&export->dataset, page->version);
     return fits ? evd_ok()
                 : evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_EXPORT_COLUMNS,

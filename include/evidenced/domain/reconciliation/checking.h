@@ -14,6 +14,10 @@
  * Say that Ada extracts 26 exacerbations of 156. Ben corrects 156 to 147, and confirms the digest of "26 of 147" with
  * those of the other items. Ada then changes the mean age. The next final answers have one new digest, so Ben has one
  * item to check.
+ *
+ * An item that the form has lost needs no check. Its answers stay in the final answers, and count again if a later
+ * version restores it. So a snapshot stores the keys of these *exempt* items, and is checked only while the form has
+ * none of them.
  */
 #ifndef EVIDENCED_DOMAIN_RECONCILIATION_CHECKING_H
 #define EVIDENCED_DOMAIN_RECONCILIATION_CHECKING_H
@@ -26,6 +30,8 @@ struct evd_checkable {
     bool is_listed;
     struct evd_texts instances; /* the ids of the outcome's instances */
     bool is_removed;            /* from the form, so it needs no check */
+    bool has_answers;
+    evd_uuid form_key; /* of its question or listed outcome; see evd_form_item_key */
     evd_uuid digest;
     evd_uuid checker; /* nil: it is unchecked */
 };
@@ -60,14 +66,35 @@ static inline bool evd_checkable_is_open(const struct evd_checkable *item) {
     return !item->is_removed && evd_uuid_is_nil(item->checker);
 }
 
-/** Store the items' checks in the snapshot, and whether every item that needs one has one. */
+/** Store the items' checks in the snapshot, whether every item that needs one has one, and the exempt items. */
 void evd_checkables_record(struct evd_checkables items, struct evd_gold_snapshot *snapshot, struct evd_arena *arena);
 
 /** Note the error `unchecked` for each open item. */
 void evd_checkables_note_open(struct evd_checkables items, struct evd_errors *errors);
 
-/** Who checked the final answers, sorted. Nobody unless every item is checked. */
-struct evd_uuids evd_gold_checkers(const struct evd_gold_snapshot *gold, struct evd_arena *arena);
+/** Identifies a question across versions of its form, or with an `option`, an outcome that the question lists. */
+evd_uuid evd_form_item_key(struct evd_text question, struct evd_text option);
+
+/** The keys of the version's questions and listed outcomes. */
+struct evd_uuids evd_form_item_keys(const struct evd_form_version *version, struct evd_arena *arena);
+
+/** Update a mutable form's `added_items` when `next` is published. Does nothing if it has never asked for checks. */
+void evd_form_note_added_items(struct evd_form *form, const struct evd_form_version *previous,
+                               const struct evd_form_version *next, struct evd_arena *arena);
+
+/** Is one of the `exempt` items among `form_items`? Those are the keys of a version, or the form's `added_items`. */
+bool evd_exempt_item_is_restored(struct evd_uuids exempt, struct evd_uuids form_items);
+
+/** Is every item of the final answers checked, if the form has these items? */
+bool evd_gold_is_checked(const struct evd_gold_snapshot *gold, struct evd_uuids form_items);
+
+/** Who checked the final answers, sorted. Nobody unless evd_gold_is_checked holds. */
+struct evd_uuids evd_gold_checkers(const struct evd_gold_snapshot *gold, struct evd_uuids form_items,
+                                   struct evd_arena *arena);
+
+/** Copy to a mutable task what its to-do list needs to know about the checks of its new final answers. */
+void evd_task_note_checks(struct evd_gold_task *task, const struct evd_gold_snapshot *gold, const struct evd_form *form,
+                          struct evd_arena *arena);
 
 /** Make a mutable form ask for checks from `stamp` on, or stop that. Does nothing if it is so already. */
 void evd_form_set_checking(struct evd_form *form, bool checking, evd_stamp stamp, struct evd_arena *arena);

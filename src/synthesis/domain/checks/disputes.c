@@ -1,4 +1,5 @@
 /* Findings about final answers that are disputed, unchecked, or due for another comparison. */
+#include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/list.h"
@@ -103,7 +104,7 @@ void evd_check_disputes(const struct evd_form_checks *results, const struct evd_
     if (study->gold == NULL) return;
     struct evd_arena *arena = results->checks->scratch;
     const struct evd_text why = why_outdated(study, false, arena);
-    if (results->form->asks_checks && !study->gold->is_checked)
+    if (results->form->asks_checks && !evd_gold_is_checked(study->gold, results->form->item_keys))
         evd_checklist_add(
             results->checks->checklist,
             (struct evd_checklist_case){

@@ -104,12 +104,12 @@ void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_s
     const struct evd_gold_snapshot *first = authors.settlement != NULL ? authors.settlement : gold;
     const bool is_settled_by_token = gold->with_token || first->with_token;
     form->with_token += authors.with_token || is_settled_by_token;
-    const struct evd_uuids checkers = evd_gold_checkers(gold, arena);
+    const struct evd_uuids checkers = evd_gold_checkers(gold, form->results->item_keys, arena);
     const bool is_checked_alone =
         checkers.count > 0 && authors.ids.count == 1 && !authors.has_import && !authors.with_token;
     form->checked += is_checked_alone;
     form->also_checked += checkers.count > 0 && !is_checked_alone;
-    form->unchecked += form->results->asks_checks && !gold->is_checked;
+    form->unchecked += form->results->asks_checks && !evd_gold_is_checked(gold, form->results->item_keys);
     if (authors.has_import) {
         form->imported_and_revised += authors.revises_first_gold;
         *(authors.ids.count > 0 ? &form->imported_and_extracted : &form->imported) += 1;

@@ -53,6 +53,8 @@ static struct evd_outcome read_form(struct evd_call *call, const struct evd_repo
     }
     if (code == EVD_SIZE_LIMIT_EXCEEDED)
         return evd_size_exceeded(evd_call_arena(call), EVD_LIMIT_EXPORT_COLUMNS, "questions and options in an export");
+    if (form->definition != NULL && head != NULL && evd_form_has_asked_checks(head, request->stamp))
+        form->item_keys = evd_form_item_keys(evd_definition_version(form->definition), request->arena);
     if (code != EVD_OK || form->definition != NULL) return evd_outcome_of(code);
     return evd_not_found("The form had not been published at the time of this export.");
 }

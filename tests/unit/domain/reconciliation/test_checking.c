@@ -115,7 +115,30 @@ START_TEST(new_items_are_unchecked_and_removed_ones_need_no_check) {
     evd_checkables_record(items, &next, &arena);
     ck_assert_uint_eq(next.checks.count, gold.checks.count);
     ck_assert(!next.is_checked);
-    ck_assert_uint_eq(evd_gold_checkers(&next, &arena).count, 0);
+    ck_assert_uint_eq(evd_gold_checkers(&next, (struct evd_uuids){0}, &arena).count, 0);
+    end();
+}
+END_TEST
+
+START_TEST(unchecked_answers_of_a_removed_item_count_once_it_is_restored) {
+    begin();
+    const struct evd_form_version *first = evd_definition_version(growing_form(1)),
+                                  *last = evd_definition_version(growing_form(4));
+    const struct evd_comparison outdated = {.definition = growing_form(1), .published = growing_form(4)};
+    const struct evd_checkables items = checking_items(&outdated, "{}");
+    struct evd_gold_snapshot gold = {0};
+    struct evd_form form = {0};
+    for (size_t i = 0; i < items.count; i++)
+        if (!items.items[i].is_removed) items.items[i].checker = checking_ben;
+    evd_checkables_record(items, &gold, &arena);
+    ck_assert(evd_gold_is_checked(&gold, evd_form_item_keys(last, &arena)));
+    ck_assert(!evd_gold_is_checked(&gold, evd_form_item_keys(first, &arena)));
+    evd_form_set_checking(&form, true, 10, &arena);
+    evd_form_note_added_items(&form, last, first, &arena);
+    evd_form_note_added_items(&form, first, first, &arena);
+    ck_assert(!evd_gold_is_checked(&gold, form.added_items));
+    evd_form_note_added_items(&form, first, last, &arena);
+    ck_assert(evd_gold_is_checked(&gold, form.added_items));
     end();
 }
 END_TEST
@@ -160,4 +183,5 @@ END_TEST
 EVD_TEST_MAIN("checking", only_the_items_whose_values_change_lose_their_checks,
               arms_of_one_name_are_told_apart_by_their_answers, a_question_is_an_item_only_where_it_is_asked,
               new_items_are_unchecked_and_removed_ones_need_no_check,
+              unchecked_answers_of_a_removed_item_count_once_it_is_restored,
               a_check_ends_once_the_checker_is_among_the_extractors, a_form_remembers_when_it_asked_for_checks)

@@ -13,8 +13,9 @@ struct evd_result_form {
     struct evd_dataset dataset;
     struct evd_effect_form effects;
     struct evd_bias_form bias;
-    bool has_figures; /* the gold of an included study has a number from a figure */
-    bool asks_checks; /* at the cut */
+    bool has_figures;           /* the gold of an included study has a number from a figure */
+    bool asks_checks;           /* at the cut */
+    struct evd_uuids item_keys; /* of `definition`, if the form has ever asked for checks */
     /* Read only for the tables that mark their rows. */
     bool has_disputed_effects;            /* for the caller */
     struct evd_uuids retracted;           /* the studies with gold and a retracted report */
