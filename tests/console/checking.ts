@@ -56,7 +56,8 @@ const QUOTES: Record<string, Quoted> = {
   Charity: at(2, 7000, 'funded by a charity'),
 };
 
-function asthmaAnswers(): Answers {
+/** With `repeatsAttacks`, the admissions have the numbers of the exacerbations. */
+export function asthmaAnswers({ repeatsAttacks = false } = {}): Answers {
   const arms = ['Action plan', 'Usual care'].map((arm, index) => ({ $id: randomUUID(), arm, control: index === 1 }));
   const table = ({ id, label, outcome }: (typeof LISTED)[number], rows: object[]) => {
     const instances = rows.map((row, index) => ({ result: 'Result', resultArm: [arms[index]!.$id], ...row }));
@@ -67,15 +68,17 @@ function asthmaAnswers(): Answers {
       time: { instances: [{ time: '6 months', result: { instances } }] },
     };
   };
+  const attacks = [
+    { events: 26, participants: 156 },
+    { events: 38, participants: 144 },
+  ];
   const outcomes = [
     table(LISTED[0], [
       { mean: '1.22', sd: '0.84', participants: 156 },
       { mean: '1.51', sd: '0.90', participants: 155 },
     ]),
-    table(LISTED[1], [
-      { events: 26, participants: 156 },
-      { events: 38, participants: 144 },
-    ]),
+    table(LISTED[1], attacks),
+    ...(repeatsAttacks ? [table(LISTED[2], attacks)] : []),
   ];
   const study = { design: 'parallel', sites: 42, funding: 'Charity', age: '47.3' };
   return flatten({ ...study, arm: { instances: arms }, outcome: { instances: outcomes } });

@@ -1,4 +1,5 @@
 // From the key that confirms a line until the next line's page is drawn and marked, on the papers of EVIDENCED_TEST_DATA.
+import { EventEmitter, once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Daemon } from '../http/support/daemon.js';
@@ -9,7 +10,7 @@ const TARGET_MS = 200;
 /** How long the checker reads each line. */
 const READING_MS = Number(process.argv[2] ?? 1500);
 const MOST_LINES = 12;
-const MOST_POLLS = 80;
+const TIMEOUT_MS = 20_000;
 
 const papers = join(process.env['EVIDENCED_TEST_DATA'] ?? '', 'papers');
 
@@ -39,22 +40,21 @@ function readQuotes(): Map<string, Quoted[]> {
 
 type Cost = { ms: number; turnsPage: boolean };
 
-/** Runs in the page. It stops after the frame that first shows the next line's mark on a drawn page. */
+declare function reportCost(cost: Cost): void;
+
+/** Runs in the page. It times each key until the end of the frame that first shows the next line's mark on a drawn page. */
 function measureKeys(): void {
-  const costs: Cost[] = [];
-  Object.assign(window, { costs });
-  const markedPage = () => document.querySelector<HTMLElement>('.page:has(.quote-marks)')?.dataset['pageNumber'];
-  // The console's own listener has drawn the next line by the time that this one runs.
+  const markedPage = () => document.querySelector('.quote-marks')?.closest('.page');
+  // The console's own listener may have drawn the next line by the time that this one runs.
   let [before, page] = [document.querySelector('.check.current'), markedPage()];
   function onKey({ timeStamp }: KeyboardEvent) {
     requestAnimationFrame(function poll() {
-      const line = document.querySelector('.check.current[aria-busy=false]');
-      if (!line || line === before || !document.querySelector('.page:has(canvas) .quote-marks'))
-        return requestAnimationFrame(poll);
+      const [line, marked] = [document.querySelector('.check.current[aria-busy=false]'), markedPage()];
+      if (!line || line === before || !marked?.querySelector('canvas')) return requestAnimationFrame(poll);
       const { port1, port2 } = new MessageChannel();
-      const turnsPage = markedPage() !== page;
-      [before, page] = [line, markedPage()];
-      port1.onmessage = () => costs.push({ ms: performance.now() - timeStamp, turnsPage });
+      const turnsPage = marked !== page;
+      [before, page] = [line, marked];
+      port1.onmessage = () => reportCost({ ms: performance.now() - timeStamp, turnsPage });
       return port2.postMessage(null);
     });
   }
@@ -72,8 +72,7 @@ const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
   browser = await launch();
 try {
   const costs: Cost[] = [];
-  // The main thread's processor time for each key, which other work on the machine changes little.
-  const processor: Cost[] = [];
+  const reports = new EventEmitter();
   for (const [file, all] of readQuotes()) {
     const cells = all.filter((_, at) => at % Math.ceil(all.length / MOST_LINES) === 0);
     const questions = cells.map((_, at) => ({ id: `q${at}`, label: `Question ${at}`, kind: 'integer' as const }));
@@ -88,21 +87,13 @@ try {
     await page.goto(`${daemon.api}/app/#${path}?token=${ben.token}`);
     await currentLine(page).and(page.locator('[aria-busy=false]')).waitFor();
     await page.evaluate(measureKeys);
-    const session = await page.context().newCDPSession(page);
-    await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-    const busyMs = async () =>
-      1000 * (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')!.value;
+    await page.exposeFunction('reportCost', (cost: Cost) => reports.emit('cost', cost));
     for (let keys = 1; keys < cells.length; keys++) {
       await page.waitForTimeout(READING_MS);
-      const busyBefore = await busyMs();
+      const reported = once(reports, 'cost', { signal: AbortSignal.timeout(TIMEOUT_MS) });
       await page.keyboard.press('1');
-      for (let polls = 0; (await page.evaluate<number>('costs.length')) < keys; polls++) {
-        if (polls === MOST_POLLS) throw new Error(`${file}: line ${keys + 1} was never drawn`);
-        await page.waitForTimeout(250);
-      }
-      processor.push({ ms: (await busyMs()) - busyBefore, turnsPage: false });
+      costs.push(...((await reported) as Cost[]));
     }
-    costs.push(...(await page.evaluate<Cost[]>('costs')));
     await page.context().close();
   }
   console.log(`next line      keys  median    95th    most  over ${TARGET_MS}`);
@@ -114,7 +105,6 @@ try {
     'on another',
     costs.filter(({ turnsPage }) => turnsPage),
   );
-  report('main thread', processor);
 } finally {
   await Promise.all([browser.close(), daemon.done()]);
 }

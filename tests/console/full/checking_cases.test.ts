@@ -1,11 +1,13 @@
 // Checking with a scan, without a PDF, without a connection, and after two extractions.
 import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
 import { askForChecks } from '../../http/support/checking.js';
 import { taskPath } from '../../http/support/gold.js';
 import { body } from '../../http/support/screening.js';
 import { audit, click, failRequests, sees } from '../browser.js';
 import {
   addExtracted,
+  asthmaAnswers,
   checkingTeam,
   confirmUpTo,
   correctionIsSaved,
@@ -17,6 +19,8 @@ import { clickInMenu, comparisonOf } from '../comparisons.js';
 import { daemon, open, setUpStories, story } from '../stories.js';
 
 setUpStories();
+
+const reasonField = (page: Page) => page.getByRole('textbox', { name: 'Reason' });
 
 function withResolvers() {
   let resolve!: () => void;
@@ -71,6 +75,7 @@ story(
     await click(page, 'Try again');
     await correctionIsSaved(page);
     await clickInMenu(page, 'Finalise unchecked');
+    await reasonField(page).fill('See table 2');
     await click(page, 'Save the correction');
     await sees(page, 'Finalised, not checked');
     await click(page, 'Check');
@@ -113,4 +118,62 @@ story('a third person checks two extractions once their differences are settled,
     [checkedBy, answers.filter(({ value }: { value: unknown }) => value === 148).length],
     [[review.admin.id], 3],
   );
+});
+
+story(
+  'a row shows its blanks, Escape asks before it drops a table, and Enter confirms only the typed rows',
+  async () => {
+    const { review, ada, ben } = await checkingTeam(daemon);
+    await addExtracted(review, ada, {});
+    const page = await open(ben, `/projects/${review.project}`);
+    await sees(page, '1 study to check');
+    await page.goto(`${daemon.api}/app/#/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
+    await currentLine(page).waitFor();
+    await confirmUpTo(page, 'Asthma control, 6 months, Action plan');
+    await sees(currentLine(page), /Left blank: .*(scale|unit)/i);
+    await audit(page, 'checking-blanks');
+
+    await page.locator('button.check', { hasText: 'Hospital admissions' }).click();
+    await startCorrecting(page);
+    await page.keyboard.type('5\n147\n9\n144');
+    await page.keyboard.press('Escape');
+    await sees(page, 'Discard what you have typed here?');
+    await click(page, 'Keep typing');
+    const numbers = page.locator('.check-editor .number input');
+    assert.equal(await numbers.first().inputValue(), '5');
+    await page.locator('.check-editor .name-input input').last().press('Enter');
+    assert.equal(await page.locator('.check-editor').count(), 1);
+    await numbers.nth(2).fill('');
+    await numbers.last().fill('');
+    await numbers.last().press('Enter');
+    await correctionIsSaved(page);
+    await sees(page.locator('.check.done', { hasText: 'Hospital admissions' }), '5 of 147');
+  },
+);
+
+story('a corrected result offers its copies, which are then checked', async () => {
+  const { review, ada, ben } = await checkingTeam(daemon);
+  const page = await open(ben, await addExtracted(review, ada, { answers: asthmaAnswers({ repeatsAttacks: true }) }));
+  await currentLine(page).waitFor();
+  await confirmUpTo(page, 'Exacerbations, 6 months, Action plan');
+  await startCorrecting(page);
+  await page.keyboard.type('27');
+  await page.locator('.check-editor .number input').last().press('Enter');
+  await correctionIsSaved(page);
+  await clickInMenu(page, 'Finalise unchecked');
+  assert.equal(await reasonField(page).inputValue(), '');
+  await click(page, 'Go back');
+  await confirmUpTo(page);
+  await click(page, 'Finalise');
+  await sees(page, '1 other result has the old numbers too.');
+  assert.equal(await reasonField(page).inputValue(), 'Checked against the paper');
+  await page.getByRole('checkbox', { name: /Hospital admissions/ }).check();
+  await click(page, 'Check the ticked results');
+  await sees(page, '1 left to check');
+  assert.deepEqual(await confirmUpTo(page), ['Hospital admissions, 6 months, Action plan']);
+  await click(page, 'Finalise › Save the correction');
+  await sees(page, 'No extractions are waiting');
+  const { answers, checkedBy } = await body(ben.get(`${taskPath(review)}/gold`));
+  const events = answers.flatMap(({ question, value }: any) => (question === 'events' ? value : [])).sort();
+  assert.deepEqual([checkedBy, events], [[ben.id], [27, 27, 38, 38]]);
 });

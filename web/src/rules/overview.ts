@@ -8,7 +8,7 @@ export type Action = { label: string; path: string };
 
 const studies = (n: number) => count(n, 'study', 'studies');
 
-export const WORK: Record<Kind, (n: number, step: Pick<Step, 'kind' | 'partial'>) => string> = {
+export const WORK: Record<Kind, (n: number, step: Pick<Step, 'kind' | 'partial' | 'checking'>) => string> = {
   firstImport: () => 'your search results to import',
   missingFiles: (n) => `${count(n, 'file')} to import`,
   operation: (_, { kind }) => (kind === 'import' ? 'an import is running' : 'the search for duplicates is running'),
@@ -22,7 +22,7 @@ export const WORK: Record<Kind, (n: number, step: Pick<Step, 'kind' | 'partial'>
   unfinished: (n) => `${count(n, 'form')} to finish`,
   additions: (n) => `${studies(n)} with additions to answer`,
   forms: (n) => `${studies(n)} to extract`,
-  comparisons: (n) => `${studies(n)} to compare`,
+  comparisons: (n, { checking }) => `${studies(n)} to ${checking ? 'check' : 'compare'}`,
   queries: (n) => `${studies(n)} with a query`,
   corrections: (n) => `${count(n, 'correction')} not handed in`,
   outdated: (n) => `${studies(n)} whose final answers need another look`,

@@ -9,7 +9,9 @@ type Remedy = Action & { place: string };
 
 const onPage = (label: string, place: string, path = place): Remedy => ({ label, place, path });
 
-export function remedyOf({ kind, step, stageId, studyId, investigatorId }: Todo): Remedy {
+/** Only the label depends on the overview's `steps`. */
+export function remedyOf(item: Todo, steps: Step[] = []): Remedy {
+  const { kind, step, stageId, studyId, investigatorId } = item;
   switch (kind) {
     case 'firstImport':
     case 'missingFiles':
@@ -41,7 +43,7 @@ export function remedyOf({ kind, step, stageId, studyId, investigatorId }: Todo)
     case 'forms':
       return onPage('Extract data', 'extraction', `next/${stageId}`);
     case 'comparisons':
-      return onPage('Compare', 'comparisons');
+      return onPage(steps.some((each) => isOfStep(item, each) && each.checking) ? 'Check' : 'Compare', 'comparisons');
     case 'queries':
       return onPage('See the queries', 'inbox');
     case 'corrections':

@@ -171,8 +171,9 @@ export class PdfView {
     // A page has the size and rotation of the first until it is loaded.
     await this.#viewer.pagesPromise;
     if (signal.aborted || !this.#pageView(passage.page)) return;
-    this.#viewer.currentPageNumber = passage.page;
     this.#setPassage('shown', passage);
+    // Setting the page scrolls to its top, even if it is the current one.
+    if (this.page !== passage.page || passage.rectangles.length === 0) this.#viewer.currentPageNumber = passage.page;
     const mark = container.querySelector('.shown > *')?.getBoundingClientRect();
     const frame = container.getBoundingClientRect();
     const level = passage.level?.();
@@ -306,6 +307,7 @@ export class PdfView {
 
   #markTerms(page: number): void {
     if (!this.#pageView(page)) return;
+    if (!this.#matcher && !this.#underlined) return this.#mark('terms', page, []);
     const pageText = this.#textOf(page);
     const matches = [this.#matcher, this.#underlined].flatMap((matcher) => matcher?.(pageText.text) ?? []);
     const marks = matches.flatMap(({ start, end, kind }) =>

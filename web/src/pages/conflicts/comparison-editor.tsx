@@ -20,6 +20,7 @@ import { Pane } from '../../components/viewer/pane';
 import { correctionsOf } from '../../rules/corrections';
 import { count } from '../../rules/format';
 import { openKeys, restored, withoutHidden, type Resolution } from '../../rules/resolution';
+import { withCopiesCorrected, type ResultCopy } from '../../rules/result-copies';
 import { keyOf } from '../../rules/tree';
 import { Button } from '../../ui/controls';
 import { useAction, useNavigate, useRedraw } from '../../ui/hooks';
@@ -153,9 +154,17 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
     const unchosen = openKeys(rows, autosave.resolution);
     const disputed = rows.filter((row) => unchosen.has(keyOf(row)));
     if (!(await confirmUndecided(form.tree, disputed))) return;
-    await reasons.explain(withoutHidden(rows, autosave.resolution, tree), (explained) =>
-      send(explained, leaveUnchecked),
+    await reasons.explain(
+      withoutHidden(rows, autosave.resolution, tree),
+      (explained) => send(explained, leaveUnchecked),
+      mayCheck && !leaveUnchecked ? recheck : undefined,
     );
+  }
+
+  function recheck(copies: ResultCopy[]) {
+    autosave.set(withCopiesCorrected(autosave.resolution, copies));
+    form.apply([]);
+    setWantsChecks(true);
   }
 
   async function send({ resolution: choices, reason }: Explained, leaveUnchecked: boolean) {

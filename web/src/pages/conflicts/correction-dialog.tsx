@@ -26,11 +26,13 @@ type Props = {
   corrections: Correction[];
   copies: ResultCopy[];
   suggested: string;
+  /** The chosen copies are checked before anything is saved. */
+  checksCopies: boolean;
   /** Without a reason if the user goes back. `copies` are those to correct too. */
   onClose: (reason?: string, copies?: ResultCopy[]) => void;
 };
 
-export function CorrectionDialog({ corrections, copies, suggested, onClose }: Props) {
+export function CorrectionDialog({ corrections, copies, suggested, checksCopies, onClose }: Props) {
   const [chosen, setChosen] = useState<ResultCopy[]>([]);
   const unquoted = corrections.filter(({ quotes, staleQuotes }) => staleQuotes[0] && !quotes[0]).length;
   return (
@@ -81,7 +83,9 @@ export function CorrectionDialog({ corrections, copies, suggested, onClose }: Pr
           />
         </Field>
         <div class="row">
-          <button class="primary">Save the correction</button>
+          <button class="primary">
+            {checksCopies && chosen.length > 0 ? 'Check the ticked results' : 'Save the correction'}
+          </button>
           <Button onClick={() => onClose()}>Go back</Button>
         </div>
       </form>

@@ -2,14 +2,23 @@
 import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Comparison } from '../../components/answers/editor';
-import { keyOf, type Question } from '../../rules/tree';
+import { keyOf, type FormTree, type Question } from '../../rules/tree';
 import { TABLES_TOPIC, useForm } from '../../components/answers/use-form';
 import { ComparedArms } from './compared-arms';
 import { listDifferences } from './difference-list';
 import { Differences } from './differences';
 import { FormRemark } from './form-remark';
 import type { Reconciling } from './reconciling';
-import { amend, choose, decidedKeys, finalAnswersWithCopies, openKeys, revert, type Row } from '../../rules/resolution';
+import {
+  amend,
+  choose,
+  decidedKeys,
+  finalAnswersWithCopies,
+  openKeys,
+  revert,
+  type Resolution,
+  type Row,
+} from '../../rules/resolution';
 import type { ResolutionDraft } from './resolution-draft';
 import { suggestPairs } from './resolution-pairs';
 
@@ -24,6 +33,21 @@ type Page = Pick<Reconciling, 'action' | 'realign'> & {
   /** The keys of the study's final answers, if it has any yet. */
   finalKeys: () => Promise<Set<string>>;
 };
+
+/** The keys of the rows that need a choice, and of those that have one. `implied` rows are settled by an open row's choice. */
+function findOpen(differences: Differences, tree: FormTree, resolution: Resolution) {
+  const { rows } = differences;
+  const open = openKeys(rows, resolution);
+  const decided = decidedKeys(resolution);
+  // Copies that differ need a choice after all if their arm is left without an n.
+  const awaitsSize = (row: Row) => open.has(keyOf(row)) && tree.questions.get(row.question)?.measures === 'armSize';
+  if (!rows.some((row) => awaitsSize(row) && tree.asks(row)))
+    for (const row of rows) if (row.followsArm && !decided.has(keyOf(row)) && !tree.answerAt(row)) open.add(keyOf(row));
+
+  // Choosing between a number and "not reported" settles the row's list too. Typing a number leaves the list to decide.
+  const implied = new Set(rows.flatMap((row) => (open.has(keyOf(row)) && differences.listSettledBy(row)) || []));
+  return { open, decided, implied };
+}
 
 export function useComparison(opened: Opened, { action, realign, finalKeys }: Page) {
   const { autosave, questions, isOwnImported } = opened;
@@ -48,17 +72,10 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
   const [declined, setDeclined] = useState<string[]>([]);
   // A settled answer stays listed, or typing 100 over an agreed 10 would take its field away after two keys.
   const settled = useMemo(() => new Set<Row>(), [rows]);
-  const open = openKeys(rows, autosave.resolution);
-  const decided = decidedKeys(autosave.resolution);
-  // Copies that differ need a choice after all if their arm is left without an n.
-  const awaitsSize = (row: Row) =>
-    open.has(keyOf(row)) && form.tree.questions.get(row.question)?.measures === 'armSize';
-  if (!rows.some((row) => awaitsSize(row) && form.tree.asks(row)))
-    for (const row of rows)
-      if (row.followsArm && !decided.has(keyOf(row)) && !form.tree.answerAt(row)) open.add(keyOf(row));
-
-  // Choosing between a number and "not reported" settles the row's list too. Typing a number leaves the list to decide.
-  const implied = new Set(rows.flatMap((row) => (open.has(keyOf(row)) && differences.listSettledBy(row)) || []));
+  // A checker's confirmation changes the draft too, but none of these.
+  const { answers, withdrawn, confirmed } = autosave.resolution;
+  const choices = [rows, answers, withdrawn, confirmed, form.tree];
+  const { open, decided, implied } = useMemo(() => findOpen(differences, form.tree, autosave.resolution), choices);
   useLayoutEffect(() => form.notify(TABLES_TOPIC), [implied.size]);
 
   /** A result of an arm that not all reviewers have is settled with that arm. */
@@ -84,8 +101,10 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
     return !(isUncontested && differences.agree(row, form.tree.answerAt(row)?.value, row.values[0]?.value));
   }
 
-  const suggested = suggestions.filter(([, named]) => !declined.includes(keyOf(named)));
-  const list = listDifferences({ differences, tree: form.tree, suggested, isOpen, isDisputed });
+  const list = useMemo(() => {
+    const suggested = suggestions.filter(([, named]) => !declined.includes(keyOf(named)));
+    return listDifferences({ differences, tree: form.tree, suggested, isOpen, isDisputed });
+  }, [...choices, declined]);
   for (const { kind, groups } of list)
     if (kind === 'answer' && !groups[0]!.some(isOpen)) groups[0]!.forEach((row) => settled.add(row));
   const view: Reconciling = {
@@ -133,5 +152,6 @@ export function useComparison(opened: Opened, { action, realign, finalKeys }: Pa
     isOpen: (node) => differences.at(node).some(isOpen),
     countOpen: (nodes) => new Set(nodes.flatMap((node) => differences.at(node)).filter(isLeft)).size,
   };
-  return { view, comparison, left: rows.filter(isLeft) };
+  const left = useMemo(() => rows.filter(isLeft), choices);
+  return { view, comparison, left };
 }

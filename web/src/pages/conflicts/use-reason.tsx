@@ -13,13 +13,22 @@ import { CorrectionDialog } from './correction-dialog';
 type Opened = {
   ids: { study: string; form: string };
   questions: Question[];
-  comparison: { rows: Row[]; task: { goldId: string | null }; itemsToCheck?: unknown };
+  comparison: { rows: Row[]; task: { goldId: string | null } };
 };
 export type Explained = { resolution: Resolution; reason?: string };
 type Send = (explained: Explained) => Promise<void>;
-type Asking = { corrections: Correction[]; copies: ResultCopy[]; resolution: Resolution; send: Send };
+/** Corrects these results in the draft, for the checker to confirm. */
+type Recheck = (copies: ResultCopy[]) => void;
+type Asking = {
+  corrections: Correction[];
+  copies: ResultCopy[];
+  resolution: Resolution;
+  suggested: string;
+  send: Send;
+  recheck?: Recheck;
+};
 
-export function useReason({ ids, questions, comparison: { rows, task, itemsToCheck } }: Opened, action: Action) {
+export function useReason({ ids, questions, comparison: { rows, task } }: Opened, action: Action) {
   const { api } = useProject();
   const [asking, setAsking] = useState<Asking>();
   // A refused Finalise must not cost the reason.
@@ -34,28 +43,29 @@ export function useReason({ ids, questions, comparison: { rows, task, itemsToChe
   const getPublished = async () => (task.goldId ? ((await early) ?? (await readPublished())) : null);
   const finalKeys = async () => new Set((await getPublished())?.answers.map(keyOf));
 
-  /** Sends at once if nothing is corrected, and otherwise opens the dialog. */
-  async function explain(resolution: Resolution, send: Send): Promise<void> {
+  /** Sends at once if nothing is corrected, and otherwise opens the dialog. `recheck` is given if she has checked every answer. */
+  async function explain(resolution: Resolution, send: Send, recheck?: Recheck): Promise<void> {
     // The server refuses this one, and names the open differences.
     if (openKeys(rows, resolution).size > 0) return send({ resolution });
     const published = await getPublished();
     const tree = new FormTree(questions, finalAnswersWithCopies(questions, rows, resolution));
     const corrections = correctionsOf(tree, rows, published);
     if (corrections.length === 0) return send({ resolution });
-    last.current ||= published?.queries[0]?.message ?? (itemsToCheck ? 'Checked against the paper' : '');
     setAsking({
       corrections,
-      // A checker has confirmed the other results as they are.
-      copies: itemsToCheck ? [] : copiesOf(tree, corrections),
+      copies: copiesOf(tree, corrections),
+      suggested: last.current || (published?.queries[0]?.message ?? (recheck ? 'Checked against the paper' : '')),
+      recheck,
       resolution: withoutStaleQuotes(resolution, corrections),
       send,
     });
   }
 
-  function close({ resolution, send }: Asking, reason?: string, copies: ResultCopy[] = []) {
+  function close({ resolution, send, recheck }: Asking, reason?: string, copies: ResultCopy[] = []) {
     setAsking(undefined);
     if (reason === undefined) return;
     last.current = reason;
+    if (recheck && copies.length > 0) return recheck(copies);
     void action.run(() => send({ resolution: withCopiesCorrected(resolution, copies), reason }));
   }
 
@@ -63,7 +73,8 @@ export function useReason({ ids, questions, comparison: { rows, task, itemsToChe
     <CorrectionDialog
       corrections={asking.corrections}
       copies={asking.copies}
-      suggested={last.current}
+      suggested={asking.suggested}
+      checksCopies={Boolean(asking.recheck)}
       onClose={(reason, copies) => close(asking, reason, copies)}
     />
   );

@@ -28,7 +28,7 @@ type Props = { overview: Schemas['Overview']; suggestions?: Suggestion[]; stopOf
 function rowOf(item: Todo, steps: Schemas['Overview']['steps']): Row {
   const step = steps.find((each) => isOfStep(item, each))!;
   return {
-    ...remedyOf(item),
+    ...remedyOf(item, steps),
     key: `${item.kind} ${item.step} ${item.stageId} ${item.investigatorId}`,
     kind: item.kind,
     icon: item.kind === 'conflicts' ? 'conflict' : STEP_ICONS[item.step],

@@ -5,10 +5,9 @@ import { remedyOf, type Todo } from '../../rules/todo';
 /** The first item of the to-do list. The list may not know yet that the `finished` work of this stage is done. */
 export function NextWorkLink({ stageId, finished }: { stageId: string; finished: Todo['kind'][] }) {
   const { link } = useProject();
-  const item = useLatestOverview().value?.todo.find(
-    (each) => each.stageId !== stageId || !finished.includes(each.kind),
-  );
-  const next = item && remedyOf(item);
+  const overview = useLatestOverview().value;
+  const item = overview?.todo.find((each) => each.stageId !== stageId || !finished.includes(each.kind));
+  const next = item && remedyOf(item, overview?.steps);
   return (
     <>
       {next && (

@@ -8,6 +8,7 @@ import type { LiveForm } from '../../../components/answers/use-form';
 import type { Additions } from '../../../rules/additions';
 import { readNumber } from '../../../rules/numbers';
 import { placeOf, type FormTree } from '../../../rules/tree';
+import { askToConfirm } from '../../../ui/dialog';
 import { ErrorNote } from '../../../ui/layout';
 import { endKeyRun } from '../../../ui/shortcuts';
 import { CheckField } from './check-field';
@@ -46,9 +47,11 @@ export function CheckEditor({ line, checking, form }: Props) {
   const [showsForm, setShowsForm] = useState(!hasFields);
   const [problem, setProblem] = useState<string>();
   const only = useMemo(() => partOf(form.tree, line), []);
+  const untouched = useRef<unknown>();
   useLayoutEffect(() => {
     const missing = line.kind === 'list' && listedOutcome(form.tree, line);
     if (missing) form.apply(addOutcome(form.tree, line.cells[0]!.node, missing.label));
+    untouched.current = checking.readDraft();
   }, []);
   useLayoutEffect(() => {
     const focus = () =>
@@ -67,11 +70,20 @@ export function CheckEditor({ line, checking, form }: Props) {
     checking.finishCorrection();
   }
 
+  /** The form can hold a whole table, which one stray key must not cost. */
+  async function cancel() {
+    const asks = showsForm && checking.readDraft() !== untouched.current;
+    if (!asks || (await askToConfirm('Discard what you have typed here?', 'Discard', [], 'Keep typing')))
+      checking.cancelCorrection();
+  }
+
   function onKeyDown(event: KeyboardEvent) {
     if (event.defaultPrevented || event.isComposing || (event.target as Element).closest('dialog')) return;
-    const isDone = event.key === 'Enter' && !event.shiftKey && (event.target as Element).matches('input, textarea');
+    // In a table, Enter also applies a name or a scale. Only the last number ends the correction.
+    const lastFields = showsForm && line.kind !== 'answer' ? '.number input' : 'input, textarea';
+    const isDone = event.key === 'Enter' && !event.shiftKey && (event.target as Element).matches(lastFields);
     if (isDone) finish();
-    else if (event.key === 'Escape') checking.cancelCorrection();
+    else if (event.key === 'Escape') void cancel();
     else return;
     event.preventDefault();
   }
@@ -97,7 +109,7 @@ export function CheckEditor({ line, checking, form }: Props) {
             {line.kind === 'row' ? 'Edit the whole table' : 'Edit notes and quotes'}
           </button>
         )}
-        <button type="button" class="quiet skip" onClick={checking.cancelCorrection}>
+        <button type="button" class="quiet skip" onClick={cancel}>
           Cancel <kbd aria-hidden>Esc</kbd>
         </button>
       </div>

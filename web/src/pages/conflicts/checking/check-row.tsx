@@ -1,4 +1,5 @@
 // A line that is not the current one.
+import { useMemo } from 'preact/hooks';
 import type { FormTree } from '../../../rules/tree';
 import { Icon } from '../../../ui/icon';
 import { blankText, extractedText, lineText } from './line-text';
@@ -15,8 +16,14 @@ function shortContext({ kind, context, item }: Line, lines: Line[]): string[] {
 
 export function CheckRow({ line, checking, extracted }: Props) {
   const isDone = checking.isDone(line);
-  const text = lineText(line);
-  const before = extracted && extractedText(line, extracted);
+  const { text, before, context } = useMemo(
+    () => ({
+      text: lineText(line),
+      before: extracted && extractedText(line, extracted),
+      context: shortContext(line, checking.lines).join(' · '),
+    }),
+    [line, extracted, checking.lines],
+  );
   return (
     <button
       type="button"
@@ -25,7 +32,7 @@ export function CheckRow({ line, checking, extracted }: Props) {
       onClick={() => checking.show(line)}
     >
       <span class="subject">
-        {line.label} <small>{shortContext(line, checking.lines).join(' · ')}</small>
+        {line.label} <small>{context}</small>
       </span>
       <span class="given">
         {before && <s>{before}</s>}{' '}

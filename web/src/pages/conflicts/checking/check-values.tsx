@@ -10,9 +10,9 @@ export function CheckValues({ line }: { line: Line }) {
   const { cells, details, kind } = line;
   const isBlank = cells.every(({ text }) => text === undefined);
   const shown = isBlank ? [] : cells.filter(({ text }) => kind !== 'row' || text !== undefined);
-  const blanks = kind === 'row' ? cells.filter(({ text }) => text === undefined) : [];
+  const blanks = kind === 'row' ? [...cells, ...details].filter(({ text }) => text === undefined) : [];
   const remarks = [
-    ...details.map(({ name, text }) => `${name}: ${text}`),
+    ...details.flatMap(({ name, text }) => (text === undefined ? [] : `${name}: ${text}`)),
     ...(blanks.length > 0 ? [`Left blank: ${blanks.map(({ name }) => name).join(', ')}`] : []),
     ...cells.flatMap(({ node: { answer } }) => [
       ...(answer?.notes ? [`Note: ${answer.notes}`] : []),

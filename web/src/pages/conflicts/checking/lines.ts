@@ -30,7 +30,7 @@ export type Line = {
   /** The names of the instances that it lies in, such as a time point and an arm. */
   context: string[];
   cells: Cell[];
-  /** Of a row: its instance, and what the outcome and the time point say of it, such as the scale. */
+  /** Of a row: its instance, and what the outcome and the time point say of it, such as the scale. `details` also has the blanks that `cells` lacks. */
   instance?: Instance;
   details: Cell[];
   quotes: Quote[];
@@ -86,23 +86,26 @@ function answerLines(tree: FormTree, item: Item, nodes: Node[]): Line[] {
 const IMPLIED: Question['measures'][] = ['listedOutcome', 'format', 'arm', 'time', 'subgroup', 'notReported'];
 
 function cellsOf(tree: FormTree, nodes: Node[]): Cell[] {
+  const isImplied = ({ question: { measures }, answer }: Node) =>
+    IMPLIED.includes(measures) && (measures !== 'time' || answer !== undefined);
   return nodes
-    .filter(({ question }) => !hasElements(question) && !IMPLIED.includes(question.measures))
+    .filter((node) => !hasElements(node.question) && !isImplied(node))
     .map((node) => {
       const isUnreported = readCell(tree, { key: '', label: '', nodes }, node).value === NOT_REPORTED;
       return { node, name: node.question.label, text: textAt(tree, node) ?? (isUnreported ? NOT_REPORTED : undefined) };
-    })
-    .filter(({ node, text }) => text !== undefined || isNumeric(node.question) || node.question.kind === 'series');
+    });
 }
 
-const isGiven = ({ text }: Cell) => text !== undefined;
+/** A row's other blanks get no field, because a correction is mostly of its numbers. */
+const hasField = ({ node: { question }, text }: Cell) =>
+  text !== undefined || isNumeric(question) || question.kind === 'series';
 
-/** `depth` is that of the outcome on the path. `above` are the answers of the instances between it and this one. */
+/** `depth` is that of the outcome on the path. `above` are the answers and blanks of the instances between it and this one. */
 function rowLines(tree: FormTree, item: Item, instance: Instance, depth: number, above: Cell[] = []): Line[] {
-  const cells = cellsOf(tree, instance.children);
+  const own = cellsOf(tree, instance.children);
   const inner = instance.children.flatMap(({ elements }) => elements);
-  if (inner.length > 0)
-    return inner.flatMap((each) => rowLines(tree, item, each, depth, [...above, ...cells.filter(isGiven)]));
+  if (inner.length > 0) return inner.flatMap((each) => rowLines(tree, item, each, depth, [...above, ...own]));
+  const cells = own.filter(hasField);
   const titles = tree.titlesOn(instance.answer.path!);
   const context = [...titles.slice(depth + 1), ...titles.slice(0, depth)];
   return [
@@ -114,7 +117,7 @@ function rowLines(tree: FormTree, item: Item, instance: Instance, depth: number,
       context: context.filter((name) => name && name !== NO_TIME && name !== ROW_NAME),
       cells,
       instance,
-      details: above,
+      details: [...above, ...own.filter((cell) => !hasField(cell))],
       quotes: cells.flatMap(({ node }) => quotesAt(node)),
     },
   ];

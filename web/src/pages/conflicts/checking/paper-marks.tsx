@@ -28,11 +28,21 @@ export function PaperMarks({ quotes }: { quotes: Quote[] }) {
   const rule = useRef<HTMLDivElement>(null);
   const passages = quotes.filter(({ sha256, figure }) => sha256 === pdf?.sha256 && !figure).map(passageOf);
   useLayoutEffect(() => {
-    const place = () => placeRule(rule.current!, passages[0] && pdf!.view.pageView(passages[0].page)?.div);
+    // Measuring forces a layout, so it is done once a frame, after all renders and scrolls.
+    let frame = 0;
+    function place() {
+      cancelAnimationFrame(frame);
+      frame = requestAnimationFrame(() =>
+        placeRule(rule.current!, passages[0] && pdf!.view.pageView(passages[0].page)?.div),
+      );
+    }
     const listening = new AbortController();
     for (const type of ['scroll', 'resize']) addEventListener(type, place, { capture: true, signal: listening.signal });
     place();
-    return () => listening.abort();
+    return () => {
+      listening.abort();
+      cancelAnimationFrame(frame);
+    };
   });
   return (
     <>

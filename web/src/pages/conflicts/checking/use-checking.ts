@@ -1,13 +1,15 @@
 // Which lines the checker has confirmed, which is the current one, and her correction of it.
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { useProject } from '../../../api/context';
+import { isNumeric } from '../../../components/answers/table/cells';
 import type { LiveForm } from '../../../components/answers/use-form';
+import { isCopy } from '../../../rules/arm-copies';
 import type { Hold } from '../../../rules/keystrokes';
 import { groupBy, keyOf, placeOf } from '../../../rules/tree';
 import { useRedraw } from '../../../ui/hooks';
 import type { OpenedComparison } from '../open-comparison';
 import type { Choices } from '../resolution-draft';
-import { contentOf, keyOfItem, linesOf, type Line } from './lines';
+import { contentOf, keyOfItem, linesOf, type Cell, type Line } from './lines';
 import { useItems } from './use-items';
 
 /** A new one is made for each move, which the page then follows. `isPast`: the next open line after `id` is meant. */
@@ -18,16 +20,17 @@ type Correction = { line: Line; lines: Line[]; before: Choices; isFinished?: boo
 
 export type Checking = ReturnType<typeof useChecking>;
 
-/** The lines that hold what was typed into `line`: its own answers, or the rows that it added to an outcome. */
+/** The lines that hold what was typed into `line`: its own answers, or the new rows that she gave a number. */
 function typedLines({ line, lines: earlier }: Correction, lines: Line[]): Line[] {
   const places = new Set(line.cells.map(({ node }) => keyOf(placeOf(node))));
   const known = new Set(earlier.map(({ id }) => id));
   const hasItsAnswers = ({ cells }: Line) =>
     cells.length > 0 && cells.every(({ node }) => places.has(keyOf(placeOf(node))));
+  const isTyped = ({ node, text }: Cell) => isNumeric(node.question) && text !== undefined && !isCopy(node.answer);
+  const isTypedRow = ({ kind, id, cells }: Line) => kind === 'row' && !known.has(id) && cells.some(isTyped);
   return lines.filter(
     (each) =>
-      keyOfItem(each.item) === keyOfItem(line.item) &&
-      (each.id === line.id || hasItsAnswers(each) || (each.kind === 'row' && !known.has(each.id))),
+      keyOfItem(each.item) === keyOfItem(line.item) && (each.id === line.id || hasItsAnswers(each) || isTypedRow(each)),
   );
 }
 
@@ -51,7 +54,7 @@ export function useChecking(opened: OpenedComparison, form: LiveForm, isShown: b
   const confirmed = useMemo(() => new Map<string, string>(), [opened]);
   const stored = new Set(autosave.resolution.checked);
   const isChecked = ({ checkedBy, digest }: Line['item']) => Boolean(checkedBy) || stored.has(digest);
-  const isConfirmed = (line: Line) => confirmed.get(line.id) === contentOf(line);
+  const isConfirmed = (line: Line) => confirmed.has(line.id) && confirmed.get(line.id) === contentOf(line);
   const isDone = (line: Line) => isChecked(line.item) || isConfirmed(line);
 
   function note(line: Line) {
@@ -138,5 +141,6 @@ export function useChecking(opened: OpenedComparison, form: LiveForm, isShown: b
     /** Keeps what was typed, and confirms nothing. */
     leaveCorrection: () => setCorrection(undefined),
     cancelCorrection,
+    readDraft: () => autosave.resolution,
   };
 }

@@ -1,5 +1,5 @@
 // The paper follows the current line, until the marked passage is level with the answer.
-import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo } from 'preact/hooks';
 import { isPdf } from '../../../components/full-texts/transfer';
 import { useOpenPdf } from '../../../components/viewer/open-pdf';
 import { showPassage } from '../../../components/viewer/passage';
@@ -38,7 +38,8 @@ export function usePaper(study: string, { current, upcoming, position }: Checkin
   const hasFile = files.value?.some((file) => file.sha256 === quote?.sha256 && isPdf(file)) ?? !files.error;
   const awaitsPage = quote && hasFile && unreadable !== quote.sha256 && isBesidePaper();
   if (!awaitsPage || (isIn(quote) && pdf!.view.isDrawn(quote.page))) visit.shownAt ??= performance.now();
-  useLayoutEffect(() => {
+  // After the paint, or the next page would delay the current line.
+  useEffect(() => {
     const ahead = upcoming?.quotes[0];
     if (visit.shownAt !== undefined && isIn(ahead)) pdf!.view.drawAhead(ahead.page);
   });
