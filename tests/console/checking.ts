@@ -32,7 +32,7 @@ export const formWith = (outcomes: readonly object[], questions: Schemas['Questi
     ...questions,
   ] as Schemas['QuestionInput'][];
 
-const QUESTIONS = formWith(LISTED, [
+export const QUESTIONS = formWith(LISTED, [
   { id: 'sites', label: 'Pharmacies', kind: 'integer' },
   { id: 'funding', label: 'Funding', kind: 'text' },
   { id: 'age', label: 'Mean age', kind: 'decimal' },

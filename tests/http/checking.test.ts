@@ -241,6 +241,19 @@ test('an outcome that was removed before the check makes its study unchecked whi
   await verified(review);
 });
 
+test('the methods say that an extractor revised what her checker had settled', async () => {
+  const { made, review, cleo } = await withThirdTrial();
+  await made.post(`forms/${review.form}/consensus`, { consensus: true });
+  await review.addStudies([{ title: 'Fourth' }]);
+  await made.send(cleo, 'complete', flatten(trial(1)), 3);
+  await check(review.admin, made.task(3));
+  const { view, bases } = await start(cleo, made.task(3));
+  await body(
+    cleo.post(`${made.task(3)}/task/complete`, { ...bases, resolution: replacing(3, 5)(view), leaveUnchecked: true }),
+  );
+  assert.match(await collection(review), /who had not extracted the study, or revised by a reviewer who had\./);
+});
+
 test('a query stays on the to-do list while its study waits for a check', async () => {
   const { made } = await withThirdTrial();
   await made.query(10);

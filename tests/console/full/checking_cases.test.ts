@@ -1,7 +1,7 @@
 // Checking with a scan, without a PDF, without a connection, and after two extractions.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { askForChecks } from '../../http/support/checking.js';
+import { askForChecks, check } from '../../http/support/checking.js';
 import { taskPath } from '../../http/support/gold.js';
 import { body } from '../../http/support/screening.js';
 import { audit, click, failRequests, sees } from '../browser.js';
@@ -13,6 +13,7 @@ import {
   correctionIsSaved,
   currentLine,
   pressOn,
+  QUESTIONS,
   startCorrecting,
 } from '../checking.js';
 import { clickInMenu, comparisonOf } from '../comparisons.js';
@@ -177,3 +178,38 @@ story('a corrected result offers its copies, which are then checked', async () =
   const events = answers.flatMap(({ question, value }: any) => (question === 'events' ? value : [])).sort();
   assert.deepEqual([checkedBy, events], [[ben.id], [27, 27, 38, 38]]);
 });
+
+story(
+  'a card shows an unmarked quote, bias apart and what changed, and a confirmed row outlasts a reload',
+  async () => {
+    const bias = {
+      id: 'bias',
+      label: 'Overall bias',
+      kind: 'choice' as const,
+      unit: 'outcome',
+      measures: 'biasOverall' as const,
+      options: ['low', 'high'].map((id) => ({ id, label: id })),
+    };
+    const { review, ada, ben } = await checkingTeam(daemon, [...QUESTIONS, bias]);
+    const quotes = { 42: { page: 1, text: '24 pharmacies' } };
+    const page = await open(ben, await addExtracted(review, ada, { pdf: 'tests/console/pdfs/text.pdf', quotes }));
+    await sees(currentLine(page), 'Quote: “24 pharmacies” · 42 is not in its quote');
+    await sees(page.locator('button.check'), /Asthma control\s*Risk of bias/);
+    await confirmUpTo(page, 'Asthma control, 6 months, Usual care');
+    const left = await page.locator('.checks-head h2').innerText();
+    await sees(page, 'Draft saved');
+    await page.reload();
+    await sees(page, left);
+    await click(page, 'Leave for later');
+    await sees(page, 'Compare each study');
+
+    await check(ben, taskPath(review));
+    const { versionId, answers } = await body(ada.get(review.session(review.studies[0])));
+    const { revision } = answers.find(({ question }: any) => question === 'age');
+    const change = { baseVersion: versionId, answers: [{ question: 'age', value: '43.7', baseRevision: revision }] };
+    await body(ada.post(`${review.session(review.studies[0])}/complete`, review.body({}, change)));
+    await page.goto(`${daemon.api}/app/#/projects/${review.project}/reconcile/${review.stage}/${review.studies[0]}`);
+    await sees(currentLine(page), 'Changed since it was finalised, from 47.3');
+    await audit(page, 'checking-again');
+  },
+);

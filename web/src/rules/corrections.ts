@@ -22,7 +22,7 @@ export type Correction = {
 
 export type Published = { tree: FormTree; answers: Schemas['GoldAnswer'][] };
 
-const hasNumber = ({ text, figure }: Quote, number: number): boolean =>
+export const hasNumber = ({ text, figure }: Quote, number: number): boolean =>
   !figure &&
   tokensOf(text).some(
     (token) =>

@@ -77,6 +77,7 @@ export function CorrectionDialog({ corrections, copies, suggested, checksCopies,
             name="reason"
             autofocus
             required
+            onFocus={({ currentTarget }) => currentTarget.value === suggested && currentTarget.select()}
             pattern=".*\S.*"
             maxLength={MAX_REASON_LENGTH}
             defaultValue={suggested.slice(0, MAX_REASON_LENGTH)}

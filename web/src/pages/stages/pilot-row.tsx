@@ -19,7 +19,7 @@ function NewPilot({ editing: { stored, setup, edit }, progress }: Props) {
       : 'Begin with a pilot of';
   const things = stored.stage.profileId ? 'records' : 'studies';
   const about =
-    setup.size === 'solo'
+    setup.size === 'solo' || setup.size === 'checked'
       ? `You get some random ${things} first, and can sharpen your rules before you open the rest.`
       : `You ${setup.size === 'pair' ? 'both' : 'all'} get the same random ${things}. Then you see how well you agree, and can sharpen the ${stored.stage.profileId ? 'criteria' : 'form'} before you open the rest.`;
   return (

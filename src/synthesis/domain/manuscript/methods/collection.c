@@ -29,10 +29,11 @@ static void add_settlements(const struct evd_methods_form *form, struct evd_buil
 /* The paper says how, and its supplement how often. */
 static void add_settling(const struct evd_methods_form *form, struct evd_builder *builder) {
     if (form->by_reconciler + form->by_consensus == 0) return;
-    evd_builder_print(builder, "Where needed, the final answers were settled %s%s%s. ",
+    evd_builder_print(builder, "Where needed, the final answers were settled %s%s%s%s. ",
                       form->by_consensus > 0 ? "by the reviewers' consensus" : "",
                       form->by_consensus > 0 && form->by_reconciler > 0 ? " or " : "",
-                      form->by_reconciler > 0 ? "by a person who had not extracted the study" : "");
+                      form->by_reconciler > 0 ? "by a person who had not extracted the study" : "",
+                      form->by_reconciler > 0 && form->revised > 0 ? ", or revised by a reviewer who had" : "");
 }
 
 /* Answers that were moved in are the named reviewers' work, but those reviewers did not use the form. */

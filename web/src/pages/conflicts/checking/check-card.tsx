@@ -1,16 +1,18 @@
 // The current line, with what can be done about it.
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { LiveForm } from '../../../components/answers/use-form';
+import type { FormTree } from '../../../rules/tree';
 import { Icon } from '../../../ui/icon';
 import { CheckEditor } from './check-editor';
 import { CheckValues } from './check-values';
+import { extractedText } from './line-text';
 import type { Line } from './lines';
 import type { Checking } from './use-checking';
 import { showQuote } from './use-paper';
 
-type Props = { line: Line; checking: Checking; form: LiveForm; isReady: boolean };
+type Props = { line: Line; checking: Checking; form: LiveForm; isReady: boolean; final?: FormTree };
 
-export function CheckCard({ line, checking, form, isReady }: Props) {
+export function CheckCard({ line, checking, form, isReady, final }: Props) {
   const root = useRef<HTMLDivElement>(null);
   const { isTyping, isWaiting, position } = checking;
   useLayoutEffect(() => {
@@ -44,7 +46,7 @@ export function CheckCard({ line, checking, form, isReady }: Props) {
       {isWaiting && <p class="values">Saving the correction…</p>}
       {!isTyping && !isWaiting && (
         <>
-          <CheckValues line={line} />
+          <CheckValues line={line} earlier={final && extractedText(line, final)} />
           <div class="row check-actions">
             <button type="button" aria-keyshortcuts="1" onClick={() => isReady && checking.confirm(line)}>
               <Icon name="check" /> Confirm <kbd aria-hidden>1</kbd>

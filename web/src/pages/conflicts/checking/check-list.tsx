@@ -1,10 +1,13 @@
 // One study's answers, to be confirmed one at a time against its paper.
 import { useMemo, useState } from 'preact/hooks';
+import { useProject } from '../../../api/context';
+import { readFinalAnswers } from '../../../components/answers/final-answer-tree';
 import type { LiveForm } from '../../../components/answers/use-form';
 import { finalAnswersWithCopies } from '../../../rules/resolution';
 import { FormTree } from '../../../rules/tree';
 import { Avatar } from '../../../ui/avatar';
 import { Button } from '../../../ui/controls';
+import { useLoad } from '../../../ui/hooks';
 import { Icon } from '../../../ui/icon';
 import { Note } from '../../../ui/layout';
 import { ignoreSecondClick } from '../difference-table';
@@ -28,7 +31,10 @@ const HEADINGS = [
 type Props = { opened: OpenedComparison; checking: Checking; form: LiveForm; isBusy: boolean };
 
 export function CheckList({ opened: { ids, questions, comparison }, checking, form, isBusy }: Props) {
-  const { rows, candidates, names } = comparison;
+  const { api } = useProject();
+  const { rows, candidates, names, task } = comparison;
+  const final = useLoad(async () => (task.goldId ? readFinalAnswers(api, ids.study, ids.form) : null), [task.goldId])
+    .value?.tree;
   const { lines, open, current, isWaiting } = checking;
   const [isUnfolded, setUnfolded] = useState(false);
   const drawnAt = usePaper(ids.study, checking);
@@ -47,7 +53,14 @@ export function CheckList({ opened: { ids, questions, comparison }, checking, fo
   const name = candidates === 1 ? names?.[0]?.name : undefined;
   const show = (line: Line) =>
     line.id === current?.id ? (
-      <CheckCard key={line.id} line={line} checking={checking} form={form} isReady={shownAt !== undefined} />
+      <CheckCard
+        key={line.id}
+        line={line}
+        checking={checking}
+        form={form}
+        isReady={shownAt !== undefined}
+        final={final}
+      />
     ) : (
       <CheckRow key={line.id} line={line} checking={checking} extracted={extracted} />
     );

@@ -1,17 +1,30 @@
 // The values of the current line, large enough to hold against the paper.
+import { isNumeric } from '../../../components/answers/table/cells';
+import { hasNumber } from '../../../rules/corrections';
 import { doubtsOf } from '../../../rules/doubts';
 import { blankText, wordsAround } from './line-text';
-import type { Line } from './lines';
+import type { Cell, Line } from './lines';
 
 /** A longer answer is a text, which is read and not matched digit by digit. */
 const SHORT_LENGTH = 24;
 
-export function CheckValues({ line }: { line: Line }) {
+function isMissingFromQuotes({ node: { question, answer } }: Cell): boolean {
+  const quotes = answer?.quotes ?? [];
+  if (!isNumeric(question) || quotes.length === 0) return false;
+  return !quotes.some((quote) => quote.figure || hasNumber(quote, Number(answer!.value)));
+}
+
+/** `earlier` is what the study's final answers say, if that differs. */
+export function CheckValues({ line, earlier }: { line: Line; earlier?: string }) {
   const { cells, details, kind } = line;
   const isBlank = cells.every(({ text }) => text === undefined);
   const shown = isBlank ? [] : cells.filter(({ text }) => kind !== 'row' || text !== undefined);
   const blanks = kind === 'row' ? [...cells, ...details].filter(({ text }) => text === undefined) : [];
+  // The paper cannot mark a quote that has no position.
+  const unmarked = line.quotes.filter(({ rectangles, figure }) => !rectangles?.length && !figure);
   const remarks = [
+    ...new Set(unmarked.map(({ text }) => `Quote: “${text}”`)),
+    ...cells.filter(isMissingFromQuotes).map(({ text }) => `${text} is not in its quote`),
     ...details.flatMap(({ name, text }) => (text === undefined ? [] : `${name}: ${text}`)),
     ...(blanks.length > 0 ? [`Left blank: ${blanks.map(({ name }) => name).join(', ')}`] : []),
     ...cells.flatMap(({ node: { answer } }) => [
@@ -39,6 +52,11 @@ export function CheckValues({ line }: { line: Line }) {
           );
         })}
       </p>
+      {earlier && (
+        <p class="remarks">
+          Changed since it was finalised, from <s>{earlier}</s>
+        </p>
+      )}
       {remarks.length > 0 && <small class="remarks">{remarks.join(' · ')}</small>}
     </>
   );

@@ -46,6 +46,20 @@ export const sectionOf = ({ quotes, cells, kind }: Line): Section =>
 export const contentOf = ({ label, context, cells, details }: Line): string =>
   JSON.stringify([label, context, [...cells, ...details].map(({ name, text }) => [name, text])]);
 
+/**
+ * Stands for a confirmed line among the draft's digests, until its whole item is confirmed. The daemon stores it, and
+ * ignores a digest that is no item's. It is a 128-bit FNV-1a hash, written as a UUID.
+ */
+export function digestOfLine(line: Line): string {
+  let hash = 0x6c62272e07bb014262b821756295c58dn;
+  for (const byte of new TextEncoder().encode(line.id + contentOf(line)))
+    hash = BigInt.asUintN(128, (hash ^ BigInt(byte)) * 0x1000000000000000000013bn);
+  return hash
+    .toString(16)
+    .padStart(32, '0')
+    .replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+}
+
 export const keyOfItem = ({ question, outcome, listed }: Item): string => JSON.stringify([question, outcome, listed]);
 
 const answersAt = (node: Node) => (node.answer ? [node.answer] : node.elements.map(({ answer }) => answer));
@@ -100,26 +114,37 @@ function cellsOf(tree: FormTree, nodes: Node[]): Cell[] {
 const hasField = ({ node: { question }, text }: Cell) =>
   text !== undefined || isNumeric(question) || question.kind === 'series';
 
+/** Judgements are not read off a table, so they are confirmed apart from the numbers. */
+const isOfBias = ({ node: { question } }: Cell) =>
+  Boolean(question.toolId) || question.measures === 'biasDomain' || question.measures === 'biasOverall';
+
 /** `depth` is that of the outcome on the path. `above` are the answers and blanks of the instances between it and this one. */
 function rowLines(tree: FormTree, item: Item, instance: Instance, depth: number, above: Cell[] = []): Line[] {
-  const own = cellsOf(tree, instance.children);
-  const inner = instance.children.flatMap(({ elements }) => elements);
-  if (inner.length > 0) return inner.flatMap((each) => rowLines(tree, item, each, depth, [...above, ...own]));
-  const cells = own.filter(hasField);
+  const all = cellsOf(tree, instance.children);
+  const [judgements, own] = [all.filter(isOfBias), all.filter((cell) => !isOfBias(cell))];
   const titles = tree.titlesOn(instance.answer.path!);
-  const context = [...titles.slice(depth + 1), ...titles.slice(0, depth)];
+  const context = [...titles.slice(depth + 1), ...titles.slice(0, depth)].filter(
+    (name) => name && name !== NO_TIME && name !== ROW_NAME,
+  );
+  const lineOf = (cells: Cell[]) => ({
+    id: keyOf(instance.answer),
+    item,
+    label: titles[depth]!,
+    context,
+    cells,
+    quotes: cells.flatMap(({ node }) => quotesAt(node)),
+  });
+  const inner = instance.children.flatMap(({ elements }) => elements);
+  const details = [...above, ...own.filter((cell) => !hasField(cell))];
+  const rows: Line[] =
+    inner.length > 0
+      ? inner.flatMap((each) => rowLines(tree, item, each, depth, [...above, ...own]))
+      : [{ ...lineOf(own.filter(hasField)), kind: 'row', instance, details }];
+  if (judgements.length === 0) return rows;
+  const bias = lineOf(judgements);
   return [
-    {
-      id: keyOf(instance.answer),
-      item,
-      kind: 'row',
-      label: titles[depth]!,
-      context: context.filter((name) => name && name !== NO_TIME && name !== ROW_NAME),
-      cells,
-      instance,
-      details: [...above, ...own.filter((cell) => !hasField(cell))],
-      quotes: cells.flatMap(({ node }) => quotesAt(node)),
-    },
+    ...rows,
+    { ...bias, id: `${bias.id} bias`, kind: 'answer', context: [...context, 'Risk of bias'], details: [] },
   ];
 }
 

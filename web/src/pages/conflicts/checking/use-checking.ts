@@ -9,7 +9,7 @@ import { groupBy, keyOf, placeOf } from '../../../rules/tree';
 import { useRedraw } from '../../../ui/hooks';
 import type { OpenedComparison } from '../open-comparison';
 import type { Choices } from '../resolution-draft';
-import { contentOf, keyOfItem, linesOf, type Cell, type Line } from './lines';
+import { contentOf, digestOfLine, keyOfItem, linesOf, type Cell, type Line } from './lines';
 import { useItems } from './use-items';
 
 /** A new one is made for each move, which the page then follows. `isPast`: the next open line after `id` is meant. */
@@ -66,7 +66,7 @@ export function useChecking(opened: OpenedComparison, form: LiveForm, isShown: b
   function storeDigests(shown: Line[]) {
     const groups = [...groupBy(shown, ({ item }) => item.digest)];
     const checked = groups.flatMap(([digest, own]) =>
-      !own[0]!.item.checkedBy && own.every(isConfirmed) ? digest : [],
+      own[0]!.item.checkedBy ? [] : own.every(isConfirmed) ? digest : own.filter(isConfirmed).map(digestOfLine),
     );
     const before = autosave.resolution.checked ?? [];
     if (checked.length !== before.length || checked.some((digest) => !before.includes(digest)))
@@ -77,8 +77,9 @@ export function useChecking(opened: OpenedComparison, form: LiveForm, isShown: b
   useLayoutEffect(() => {
     if (!fresh) return;
     // If she corrects one row of an outcome that she has checked, its other rows stay confirmed.
-    for (const line of fresh)
-      if ((line.item.checkedBy === me || stored.has(line.item.digest)) && !isConfirmed(line)) note(line);
+    const isHers = (line: Line) =>
+      line.item.checkedBy === me || stored.has(line.item.digest) || stored.has(digestOfLine(line));
+    for (const line of fresh) if (!isConfirmed(line) && isHers(line)) note(line);
     if (correction) {
       const typed = typedLines(correction, fresh);
       typed.forEach(note);
