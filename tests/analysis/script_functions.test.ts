@@ -30,6 +30,7 @@ const LANGUAGES = [
     reads: `d <- ev_data("rows", "country"); doses <- ev_data("rows", "dose")$dose
       stopifnot(identical(d$country[1:2], c("NA", "")), identical(doses, c(0.1, 1e-05, NA)), d$study[3] == "007")\n`,
     misreads: 'ev_data("rows", "does")',
+    showsAll: 'd <- ev_data("rows"); ev_save(tables = list(all = d))',
     saves: (terms: string[], table = 'Doses') =>
       `ev_save(data.frame(term = c("${terms.join('", "')}"), estimate = 1 / 3), list("${table}" = data.frame(Name = "é", Mean = 2 / 3)))`,
   },
@@ -40,12 +41,13 @@ const LANGUAGES = [
     reads: `d = ev_data("rows", ["country"]); doses = [row["dose"] for row in ev_data("rows", ["dose"])]
 assert [row["country"] for row in d[:2]] == ["NA", ""] and doses == [0.1, 1e-05, None] and d[2]["study"] == "007"\n`,
     misreads: 'ev_data("rows", ["does"])',
+    showsAll: 'ev_save(tables={"all": ev_data("rows")})',
     saves: (terms: string[], table = 'Doses') =>
       `ev_save([{"term": term, "estimate": 1 / 3} for term in ${JSON.stringify(terms)}], {"${table}": [{"Name": "é", "Mean": 2 / 3}]})`,
   },
 ];
 
-for (const { program, script, start, reads, misreads, saves } of LANGUAGES)
+for (const { program, script, start, reads, misreads, showsAll, saves } of LANGUAGES)
   describe(`the functions of ${script}`, { skip, concurrency: 2 }, () => {
     for (const locale of ['C.UTF-8', 'C'])
       test(`copy the cells that were read, in the locale ${locale}`, async () => {
@@ -85,19 +87,61 @@ for (const { program, script, start, reads, misreads, saves } of LANGUAGES)
       );
     });
 
+    test('give text without its guard against formulas, and copy all of a file as it is', async () => {
+      const texts = {
+        "'+/+": '+/+',
+        "''-/-": "'-/-",
+        "'-5": "'-5",
+        "a;'=b": 'a;=b',
+        "'＝é": '＝é',
+        "'t Hart": "'t Hart",
+      };
+      const data = ['study_id,study,all_columns', ...Object.keys(texts).map((text) => `a,${text},`)].join('\n');
+      const folder = folderWith({ [script]: start + showsAll, 'data/rows.csv': data });
+      await folder.run(program, script, { LC_ALL: 'C' });
+      assert.deepEqual(
+        parseRecords(folder.read('output/tables/all.csv')),
+        Object.values(texts).map((study) => ({ study_id: 'a', study })),
+      );
+      assert.deepEqual(parseRecords(folder.read('output/read/rows.csv')), parseRecords(data));
+    });
+
+    test('store scripts with their subfolders, but no packages and no earlier output', async () => {
+      const foreign = [
+        'renv/activate.R',
+        'env/pyvenv.cfg',
+        'env/a.py',
+        '.git/a.py',
+        'output/read/a.csv',
+        'output/scripts/a.R',
+      ];
+      const own = { [script]: start + showsAll, 'R/fit/helpers.R': 'a <- 1', 'lib/__init__.py': '' };
+      const folder = folderWith({ ...own, ...Object.fromEntries(foreign.map((path) => [path, 'a'])) });
+      await folder.run(program, script);
+      const stored = [...folder.output()].filter(([path, bytes]) => path.startsWith('scripts/') && bytes.length > 0);
+      assert.deepEqual(
+        stored.map(([path]) => path),
+        Object.keys(own)
+          .sort()
+          .map((path) => `scripts/${path}`),
+      );
+    });
+
     test('refuse data that Excel saved with semicolons', async () => {
       const folder = folderWith({ [script]: start + reads, 'data/rows.csv': 'study_id;study\r\n1;A\r\n' });
       await assert.rejects(folder.run(program, script), /was changed, perhaps by Excel/);
     });
   });
 
-test('in one session of R, a second source() forgets only data that were replaced', { skip }, async () => {
+test('in one session of R, nothing is saved until replaced data are read again', { skip }, async () => {
   const folder = folderWith({
     'data/other.csv': DATA,
     'analysis.R': `source("evidenced.R"); a <- ev_data("rows", "dose"); b <- ev_data("other", "dose")
       writeLines(c("study_id,study,dose", "9,New,5"), "data/rows.csv")
       stopifnot(grepl("changed after it was read", try(ev_data("rows"), silent = TRUE)))
-      source("evidenced.R"); a <- ev_data("rows"); ev_save()`,
+      source("evidenced.R"); source("evidenced.R")
+      stopifnot(grepl("data/rows.csv was replaced", try(ev_save(), silent = TRUE)))
+      a <- ev_data("rows"); ev_save()`,
   });
   await folder.run();
   const studyCount = (name: string) => parseRecords(folder.read(`output/read/${name}.csv`)).length;

@@ -5,6 +5,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, wr
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { confirm } from '../http/support/analyses.js';
 import type { Schemas } from '../http/support/caller.js';
 import { Daemon } from '../http/support/daemon.js';
 import { reviewOf } from '../http/support/outcome-form.js';
@@ -13,6 +14,7 @@ import { means, trial } from '../http/support/pooling.js';
 import { importFile } from '../http/support/revman.js';
 import { body } from '../http/support/screening.js';
 import { correct, OwnScript, uploaded } from '../http/support/scripts.js';
+import { animalReview, cohorts } from '../http/support/shams.js';
 import { dataSet, metaRscript, skip } from './r.js';
 
 const NETMETA = metaRscript();
@@ -75,6 +77,18 @@ test(
   },
 );
 
+test('a network of normalised mean differences stays in percent', { skip: skip || lacksNetmeta }, async () => {
+  const study = cohorts({ Drug: [25, 4, 8], Vehicle: [40, 3, 12], Sham: [4, 1, 6] });
+  const review = await animalReview(daemon, [study, study]);
+  const analysisId = await confirm(review, { measure: 'NMD' });
+  const script = await OwnScript.create(review, { inputs: [{ name: 'network', export: 'network', analysisId }] });
+  const { values } = await run(script, NETMETA);
+  assert.deepEqual(
+    values.map(({ measure, estimateText }) => [measure, estimateText]),
+    [['NMD', '41.67']],
+  );
+});
+
 test('an imported sheet’s description is a column that divides the bivariate model', { skip }, async () => {
   const lines = dataSet('dat.kearon1998')
     .filter((row) => row['tp'] !== 'NA' && row['tn'] !== 'NA')
@@ -92,7 +106,8 @@ test('an imported sheet’s description is a column that divides the bivariate m
   const script = await OwnScript.create(review, {
     inputs: [{ name: 'tests', export: 'results', formId: review.form }],
   });
-  const state = await run(script, 'Rscript', (code) => code.replace('intersect("outcome"', 'intersect("Patients"'));
+  assert.doesNotMatch((await script.folder())['data/tests.csv']!, /True positives/i);
+  const state = await run(script, 'Rscript', (code) => code.replace('by <- "outcome"', 'by <- "Patients"'));
   assert.equal(numbersOf(state, 'Sensitivity, asymptomatic'), '0.4875 0.3900 0.5860');
   assert.equal(numbersOf(state, 'Specificity, asymptomatic'), '0.9530 0.9244 0.9711');
   assert.equal(state.values.find(({ term }) => term === 'Sensitivity, asymptomatic')!.studies, 14);

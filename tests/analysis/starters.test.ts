@@ -1,7 +1,9 @@
 // Each starter runs as it is downloaded, and the daemon accepts its output as up to date. script_runs.test.ts has the others.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, before, describe, test } from 'node:test';
 import type { Schemas } from '../http/support/caller.js';
+import { parseRecords } from '../http/support/csv.js';
 import { Daemon } from '../http/support/daemon.js';
 import type { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
@@ -86,4 +88,25 @@ describe('the starters on the rows of an analysis', { skip, concurrency: 2 }, ()
       [['Studies', '24']],
     );
   });
+});
+
+describe('the starters on single proportions without a total or subgroups', { skip, concurrency: 2 }, () => {
+  const rows = ['A', 'B', 'C'].map((study) => `${study},${study},Proportion,PLO,logit,-1.386294,0.06,0`);
+  const data = ['study_id,study,measure,sm,scale,yi,vi,in_total', ...rows].join('\n');
+  const source = (name: string) => readFileSync(`src/synthesis/formats/script/folder/${name}`, 'utf8');
+  for (const [program, starter, functions] of [
+    ['Rscript', 'pairwise.R', 'evidenced.R'],
+    ['python3', 'cumulative.py', 'evidenced.py'],
+  ] as const)
+    test(`${starter} pools them, and tests nothing`, async () => {
+      const script = source(starter).replaceAll('{input}', 'rows');
+      const folder = new Folder({ [starter]: script, [functions]: source(functions), 'data/rows.csv': data });
+      await folder.run(program, starter);
+      const [value] = parseRecords(folder.read('output/values.csv')) as [Record<string, string>];
+      assert.deepEqual(
+        [value['term'], Number(value['estimate']).toFixed(4), value['p.value']],
+        ['Pooled effect', '0.2000', ''],
+      );
+      assert.match(folder.read('output/read/rows.csv'), /"sample"/, 'it is outdated if the rows become correlated');
+    });
 });

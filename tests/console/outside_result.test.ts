@@ -80,6 +80,8 @@ story(
     const page = await open(review.admin, `/projects/${review.project}/syntheses/${id}`);
     await click(page, 'Mark as up to date');
     await sees(page, 'Up to date · 1 figure');
+    await click(page, 'Edit the typed result › Save the result');
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
     await click(page, 'Your text and method');
     await page.getByRole('textbox', { name: /^Method/ }).fill('We used Stata.');
     await click(page, 'Save the text');

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { outputFiles } from '../../web/src/pages/analyses/scripts/output-files.js';
 import { shortCells, withItem } from '../../web/src/pages/analyses/scripts/run.js';
-import { blankValue, valuesCsv } from '../../web/src/pages/analyses/scripts/typed-values.js';
+import { blankValue, typedValue, valuesCsv } from '../../web/src/pages/analyses/scripts/typed-values.js';
 import { parseRecords } from '../http/support/csv.js';
 
 const dropped = (paths: string[], size = 1) =>
@@ -47,4 +47,11 @@ test('a typed value keeps its text and its decimals', () => {
     Record<string, string>,
   ];
   assert.deepEqual([term, estimate, digits], ['"A", or B', '0.550', '3']);
+});
+
+test('limits with more decimals than their estimate are not rounded by an edit', () => {
+  const numbers = { estimate: '2', lower: '1.35', upper: '3.2', estimateText: '2', limitsText: '1.35 to 3.2' };
+  const typed = typedValue({ ...numbers, term: '', interval: '95% CI', text: '', place: 'paper' }, 'Death');
+  const [row] = parseRecords(valuesCsv([typed])) as [Record<string, string>];
+  assert.deepEqual([row['estimate'], row['conf.low'], row['conf.high'], row['digits']], ['2', '1.35', '3.2', '2']);
 });

@@ -7,6 +7,7 @@ import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
 import { judgement, seen, summaryOf } from './support/grade.js';
 import { manuscriptOf, partsOf, textOf } from './support/manuscript.js';
+import { counts as countsOf, Meanings, type Listed } from './support/meaning.js';
 import { add, ask, QUESTIONS, reviewOf } from './support/outcome-form.js';
 import { analyse, NETWORK, png, trialOf, undecodablePng } from './support/outside.js';
 import { estimated } from './support/pooling.js';
@@ -66,10 +67,10 @@ test('the folder has each input with its descriptions, and a starter until a run
     ...['evidenced.R', 'evidenced.py', 'analysis.Rproj', 'analysis.R'],
   ]);
   assert.match(folder['analysis.R']!, /netmeta[^]*ev_data\("network"/);
-  const described = 'design,Mean_age_years,year_2';
+  const described = 'design,Mean_age_years,year_2,all_columns';
   assert.equal(
     columnsOf('network'),
-    `study_id,study,treat1,treat2,TE,seTE,sm,event1,n1,event2,n2,reversed,follow_up,${described}`,
+    `study_id,study,treat1,treat2,TE,seTE,sm,event1,n1,event2,n2,reversed,follow_up,scale,${described}`,
   );
   assert.equal(
     columnsOf('rows'),
@@ -77,7 +78,7 @@ test('the folder has each input with its descriptions, and a starter until a run
   );
   assert.equal(
     columnsOf('all'),
-    'study_id,study,outcome,arm,control,time,n,events,design,format,direction,Results,Mean_age_years,year_2',
+    'study_id,study,outcome,arm,control,time,n,events,design,format,direction,Results,Mean_age_years,year_2,all_columns',
   );
   assert.equal(
     only(folder['data/rows.csv']!, 'study', 'ai', 'ci', 'scale', 'Mean_age_years'),
@@ -126,11 +127,63 @@ test('a form’s results of one outcome have fixed names, and estimates have yi 
   const tests = await (await folderOf('Thrombosis')).folder();
   assert.equal(
     tests['data/d.csv'],
-    `study_id,study,outcome,tp,fp,fn,tn,X2_Où\r\n${review.studies[1]},S1 n.d.,Thrombosis,9,2,1,30,'=Ward  7\r\n`,
+    `study_id,study,outcome,tp,fp,fn,tn,X2_Où,all_columns\r\n${review.studies[1]},S1 n.d.,Thrombosis,9,2,1,30,'=Ward  7,\r\n`,
   );
   assert.match(tests['analysis.R']!, /bivariate/);
   const problem = await review.admin.refused('NotFound', 'GET', `${(await folderOf('Stroke')).path}/folder.zip`);
   assert.equal(problem.detail, 'The input “d” has no data. Its form has no results of that outcome.');
+});
+
+test('an input keeps its outcome through a rename, whatever a study calls it', async () => {
+  const listed = (id: string, label: string): Listed => ({ id, label, outcome: { type: 'events' } });
+  const study = (...tables: ReturnType<typeof countsOf>[]) => ({ arms: ['Drug', 'Placebo'], tables });
+  const meanings = await Meanings.of(
+    daemon,
+    [listed('a', 'Death'), listed('b', 'Stroke')],
+    [
+      study(countsOf({ listed: 'a', outcome: 'Mortality' }, 1, 2), countsOf({ listed: 'b', outcome: 'Stroke' }, 3, 4)),
+      study(countsOf({ outcome: 'Death' }, 5, 6)),
+    ],
+  );
+  const input = { name: 'd', export: 'results', formId: meanings.review.form, outcome: 'Death' } as const;
+  const script = await OwnScript.create(meanings.review, { inputs: [input] });
+  const lines = async () =>
+    only((await script.folder())['data/d.csv']!, 'outcome', 'reported_as', 'events')
+      .split('\n')
+      .slice(1)
+      .sort();
+  const deaths = (name: string) => [`${name},,5`, `${name},,6`, `${name},Mortality,1`, `${name},Mortality,2`];
+  assert.deepEqual(await lines(), deaths('Death'));
+  await script.run({ 'read/d.csv': only((await script.copies())['read/d.csv']!, 'study_id', 'study', 'events') });
+  const opened = (await script.result()).synthesis.definition.script!;
+
+  await meanings.list([listed('a', 'Cardiac death'), listed('b', 'Death')]);
+  assert.deepEqual(await lines(), deaths('Cardiac death'));
+  const { synthesis, script: state } = await script.result();
+  assert.deepEqual([synthesis.definition.script!.inputs[0]!.outcome, state!.outdated], ['Cardiac death', false]);
+  await body(script.edit({ inputs: opened.inputs }));
+  assert.deepEqual(await lines(), deaths('Cardiac death'), 'an editor that was opened before the rename');
+  await body(script.edit({ inputs: [input] }));
+  assert.deepEqual(await lines(), ['Death,,3', 'Death,,4']);
+});
+
+test('the first answer in an empty column outdates a copy of all columns', async () => {
+  const meanings = await Meanings.of(
+    daemon,
+    [{ id: 'a', label: 'Death', outcome: { type: 'events' } }],
+    [{ arms: ['Drug', 'Placebo'], tables: [countsOf({ listed: 'a' }, 1, 2)] }],
+  );
+  const script = await OwnScript.create(meanings.review, {
+    inputs: [{ name: 'd', export: 'results', formId: meanings.review.form }],
+  });
+  await script.run({});
+  await meanings.extend(0, [{ question: 'children', path: [], value: true, baseRevision: null }]);
+  const [input] = (await script.state()).inputs;
+  assert.deepEqual(
+    input!.changes.flatMap(({ cells }) => cells.map(({ column }) => column)),
+    ['In_children'],
+  );
+  assert.deepEqual([...input!.readColumns].sort(), [...input!.columns].sort());
 });
 
 test('a correction names its study and cells, in the runs that read them, until it is undone', async () => {
@@ -386,6 +439,25 @@ test('a row names a term, and its rating is outdated with the run, its printed n
   assert.equal((await script.result()).retractions!.text, 'This includes 1 study with a retracted report: S2 n.d.');
   await script.run({ 'values.csv': 'term,estimate\nOther,1\n' });
   assert.equal((await shown()).problem, 'The run of its script has no value “Alpha v Placebo”.');
+});
+
+test('a rating and a text about a run without values are outdated by its next table', async () => {
+  const { review, script } = await network();
+  const files = (cell: string, code = 'fit') => ({ 'tables/league.csv': `a\n${cell}\n`, 'scripts/a.R': code });
+  await script.run(files('0.55'), { text: 'Alpha ranks first.' });
+  const rows = [{ id: 'a', outcome: 'Death', narrative: 'It may reduce deaths', outsideResultId: script.id }];
+  const table = (await post(review, 'grade-tables', { definition: { rows } })).id;
+  const shown = async () => (await summaryOf(review)).tables[0]!.rows[0]!;
+  const states = async () => [(await shown()).state, (await findingsOf(review, 'textToReread')).length];
+  await post(review, `grade-tables/${table}/rate`, { ...seen(await shown()), judgement: judgement() });
+  await script.run(files('0.55', 'fit # with a comment'));
+  assert.deepEqual(await states(), ['current', 0]);
+  await correct(review, review.studies[2]!, 'events', 12, 22);
+  await script.run(files('0.91'));
+  assert.deepEqual(await states(), ['outdated', 1]);
+
+  await script.run({ 'values.csv': 'term,estimate\nDeath,0.5\n' });
+  assert.match((await shown()).result!.text, /^0\.50, /, 'the only value of a typed result needs no term');
 });
 
 test('new values are previewed, and ask for the text to be reread', async () => {

@@ -111,10 +111,10 @@ test('a run reaches the paper, is outdated by a correction, and is replaced', { 
   const [, was, now] = await page.getByRole('dialog').getByRole('cell').allInnerTexts();
   assert.match(was!, /2\.11/);
   await click(page, 'Add the run');
-  await sees(page, 'The values have changed since');
+  await sees(page, 'The results have changed since');
   await sees(page.locator('figcaption'), `Each trial ${MARKUP}`);
   await click(page, 'The text is still right');
-  await page.getByText('The values have changed since').waitFor({ state: 'detached' });
+  await page.getByText('The results have changed since').waitFor({ state: 'detached' });
 
   await visit(page, 'Manuscript');
   await click(page, 'Check my document');

@@ -63,6 +63,6 @@ testUpgrade('outside results keep their ratings until a run replaces them', { fr
   assert.deepEqual([replaced.outside, replaced.script!.outdated], [undefined, false]);
   assert.equal(replaced.synthesis.definition.script!.needsRereading, true);
   const [row] = await shown();
-  assert.deepEqual([row!.state, row!.problem], ['outdated', 'Choose which value of its script this row shows.']);
+  assert.deepEqual([row!.state, row!.problem], ['outdated', undefined]);
   await verified(review);
 });

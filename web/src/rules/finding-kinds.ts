@@ -198,7 +198,7 @@ export const KINDS: Record<string, Kind> = {
   sameName: { area: 'Team', label: 'Two reviewers may be one person', fix: adminPage('Open the team', 'team') },
   uncountedSessions: { label: 'A completed form no longer counts', fix: page('Update the forms', 'my-forms') },
   outdatedOutsideResult: { label: 'The result is outdated', fix: inSynthesis('Open the result') },
-  textToReread: { label: 'Its values have changed since its text was written', fix: inSynthesis('Reread the text') },
+  textToReread: { label: 'Its results have changed since its text was written', fix: inSynthesis('Reread the text') },
   synthesisWithoutResult: { label: 'The synthesis cannot be computed', fix: inSynthesis('Open the synthesis') },
   figureLeftOut: { label: 'The figure is left out', fix: inSynthesis('Replace the figure') },
   reviewTooLarge: {

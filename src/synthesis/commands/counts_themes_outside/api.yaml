@@ -85,6 +85,7 @@ operations:
       limits of UploadOutsideFigure. Text is UTF-8. A run has these paths:
 
       - `read/NAME.csv`: the cells that the script read of an input, unchanged, with `study_id` and `study`. At least one.
+        A copy with the empty column `all_columns`, as each input has it, is also compared in the columns that the input gains later.
       - `values.csv`: up to 500 rows with a unique `term` and an `estimate`. Optional columns are `conf.low`, `conf.high`, `p.value`,
         `measure`, `studies`, `participants`, `digits` (2) and `interval` ("95% CI"). Others are ignored. `NA` is an empty cell.
       - `tables/NAME.csv`: headings, and up to 500 rows of 30 cells.
@@ -124,7 +125,7 @@ types:
     members: {definition: What it shows.}
   update_synthesis_request:
     description: The next version of a synthesis.
-    members: {baseVersion: The version that you saw., definition: What it shows., textReread: You have reread a script's text beside its new values.}
+    members: {baseVersion: The version that you saw., definition: What it shows., textReread: You have reread a script's text beside its new results.}
   preview_run_request:
     description: A run that is not added yet.
     members: {files: Its uploaded files.}
@@ -329,18 +330,19 @@ types:
       text: What they show.
       items: Where its values, tables and figures are shown. They may name what only a later run has.
       run: Its output.
-      needsRereading: Set by the daemon when a run changes the values under an unchanged text. Editing the text or `textReread` clears it.
+      needsRereading: Set by the daemon when a run changes values, tables or figures under an unchanged text. Editing the text or `textReread` clears it.
   script_input:
     description: |
       A table for a script, with `study_id`, `study`, `year`, the numbers, and each description under its label. Empty columns are left out.
-      A network has the columns of `network.csv`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm` and `scale`.
+      A network has the columns of `network.csv`, and `scale`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm` and `scale`.
       A form's results have a line for each arm's result or estimate, with names such as `outcome`, `events`, `n`, `mean`, `tp` and `yi`.
     members:
       name: The name of its file. Letters from A to Z, digits and `_`.
       export: Which data.
       analysisId: The analysis, for its rows or its network.
       formId: The form, for its results.
-      outcome: Only the form's results of the outcome with this name.
+      outcome: Only the form's results of this outcome. GetSynthesisResult gives its present name.
+      outcomeId: Set by the daemon for an outcome that the form lists, so that the input keeps it through a rename. Send it back, unless you change `outcome`.
   script_item:
     description: The choices for one value, table or figure. They carry over to the next run.
     members:

@@ -5,6 +5,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
+#include "evidenced/synthesis/domain/identity/script.h"
 #include "evidenced/synthesis/domain/scripts/definition.h"
 #include "evidenced/synthesis/migrations/readers/outside_results.h"
 #include "evidenced/synthesis/reports/analyses/grade_result.h"
@@ -12,6 +13,7 @@
 #include "evidenced/synthesis/reports/scripts/run.h"
 #include "evidenced/synthesis/reports/stored/synthesis_set.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/glossary.h"
 
 #include <assert.h>
 
@@ -20,30 +22,46 @@ struct edit {
     struct evd_synthesis_definition *definition; /* NULL: delete */
     bool is_text_reread;
     const struct evd_synthesis_head *head;
-    const struct evd_synthesis_set *set; /* NULL: it is damaged */
+    const struct evd_synthesis_set *set; /* NULL: it is damaged, or a form is */
     const struct evd_synthesis *stored;
     struct evd_errors errors;
     bool counts_studies; /* a long read, which cannot replace the head: the next part stores the edit */
 };
 
-/* A text needs rereading from a run that changes its values, until somebody edits it or says that it was reread. */
+/* A text needs rereading from a run that changes its results, until somebody edits it or says that it was reread. */
 static bool needs_rereading(struct evd_call *call, const struct edit *edit) {
     if (edit->stored == NULL || edit->is_text_reread) return false;
     const struct evd_synthesis_definition *stored = edit->stored->definition;
     const struct evd_script_definition *script = edit->definition->script, *before = stored->script;
     const struct evd_text text = before != NULL ? before->text : stored->outside->text;
     if (evd_text_is_blank(text) || !evd_text_equal(text, script->text)) return false;
-    if (before == NULL) return stored->outside->estimate != NULL;
+    if (before == NULL) return stored->outside->estimate != NULL || !evd_uuid_is_nil(stored->outside->figure);
     if (before->needs_rereading || evd_runs_equal(before->run, script->run)) return before->needs_rereading;
     const struct evd_run_comparison comparison = evd_stored_runs_compare(call, before->run, script->run);
-    return evd_run_comparison_changes_values(&comparison);
+    return evd_run_comparison_changes_results(&comparison);
+}
+
+/* Of the forms whose outcomes the script names. NULL if one is damaged. */
+static const struct evd_glossary *glossary_of(struct evd_call *call, const struct evd_script_definition *script) {
+    struct evd_uuids forms = {0};
+    for (size_t i = 0; i < script->inputs.count; i++) {
+        const struct evd_script_input *input = &script->inputs.items[i];
+        if (input->outcome.size_bytes > 0 && !evd_uuids_contain(forms, input->form))
+            *EVD_LIST_APPEND(evd_call_arena(call), forms) = input->form;
+    }
+    return evd_glossary_read(call, forms, INT64_MAX, NULL);
 }
 
 /* Replaces the members of a valid script that only the daemon sets. */
 static void complete_script(struct evd_call *call, struct edit *edit) {
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_script_definition *before = edit->stored == NULL ? NULL : edit->stored->definition->script;
-    struct evd_script_definition script = *edit->definition->script;
+    const struct evd_glossary *glossary = glossary_of(call, edit->definition->script);
+    if (glossary == NULL) {
+        edit->set = NULL;
+        return;
+    }
+    struct evd_script_definition script = *evd_script_identify(edit->definition->script, glossary, arena);
     script.needs_rereading = needs_rereading(call, edit);
     if (before != NULL && evd_runs_equal(before->run, script.run)) {
         script.run = before->run;

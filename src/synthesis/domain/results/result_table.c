@@ -4,6 +4,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/studies/quote.h"
 #include "evidenced/records/list.h"
+#include "synthesis/domain/results/reported.h"
 
 #include <assert.h>
 
@@ -207,4 +208,20 @@ struct evd_result_cell evd_result_cell(const struct evd_elements *elements, cons
                                        .is_from_figure = all.is_from_figure || one.is_from_figure};
     }
     return all;
+}
+
+const struct evd_dataset_option *evd_result_picked_outcome(const struct evd_elements *elements,
+                                                           const struct evd_element *element) {
+    for (; element != NULL; element = element->parent) {
+        const struct evd_dataset_option *picked = evd_element_listed_outcome(element);
+        for (size_t i = 0; picked == NULL && i < element->answer_count; i++) {
+            const struct evd_answer_value *value = &element->answers[i].revision->value;
+            const bool refers = element->answers[i].question->measure == EVD_MEASURE_OUTCOME &&
+                                value->kind == EVD_ANSWER_TEXTS && value->texts.count == 1;
+            const struct evd_element *target = refers ? evd_elements_find(elements, value->texts.items[0]) : NULL;
+            if (target != NULL) picked = evd_element_listed_outcome(target);
+        }
+        if (picked != NULL) return picked;
+    }
+    return NULL;
 }

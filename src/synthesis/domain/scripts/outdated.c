@@ -18,7 +18,7 @@ struct study {
     size_t row_count;
 };
 
-/* A table as it looks in the columns of the copy. */
+/* A table as it looks in the columns that count. */
 struct side {
     const struct evd_cell_table *table;
     struct evd_texts columns;
@@ -144,9 +144,23 @@ static struct evd_input_change *add_change(struct evd_input_changes *changes, co
     return change;
 }
 
+struct evd_texts evd_copy_columns(const struct evd_cell_table *copy, const struct evd_cell_table *today,
+                                  struct evd_arena *arena) {
+    const size_t mark = evd_cell_table_column(copy, EVD_TEXT(EVD_ALL_COLUMNS));
+    struct evd_texts columns = {0};
+    if (mark == EVD_NO_COLUMN) return copy->columns;
+    for (size_t i = 0; i < copy->columns.count; i++)
+        if (i != mark) *EVD_LIST_APPEND(arena, columns) = copy->columns.items[i];
+    for (size_t i = 0; today != NULL && i < today->columns.count; i++)
+        if (evd_cell_table_column(copy, today->columns.items[i]) == EVD_NO_COLUMN)
+            *EVD_LIST_APPEND(arena, columns) = today->columns.items[i];
+    return columns;
+}
+
 struct evd_input_changes evd_copy_compare(const struct evd_cell_table *copy, const struct evd_cell_table *today,
                                           struct evd_arena *arena) {
-    const struct side before = side_of(copy, copy->columns, arena), after = side_of(today, copy->columns, arena);
+    const struct evd_texts columns = evd_copy_columns(copy, today, arena);
+    const struct side before = side_of(copy, columns, arena), after = side_of(today, columns, arena);
     struct evd_input_changes changes = {0};
     for (size_t i = 0; i < after.study_count; i++) {
         const struct evd_run_study *study = &after.studies[i]->summary;

@@ -130,7 +130,8 @@ struct evd_input_state *evd_script_result_add_input(struct evd_synthesis_result 
     }
     state->is_outdated = result->outside != NULL && result->outside->is_outdated;
     if (input.copy == NULL) return state;
-    state->read_columns = all_shown(input.copy->columns.items, input.copy->columns.count, arena);
+    const struct evd_texts read = evd_copy_columns(input.copy, input.today, scratch);
+    state->read_columns = all_shown(read.items, read.count, arena);
     add_studies(result->summary->run, evd_input_studies(input.copy, scratch), arena, scratch);
     if (input.today != NULL) {
         add_changes(script, state, evd_copy_compare(input.copy, input.today, scratch), arena, scratch);
@@ -184,9 +185,13 @@ static void note_left_out(const struct evd_synthesis_result *result, evd_uuid fi
 
 static void note_text_to_reread(const struct evd_synthesis_result *result, struct evd_checks *checks) {
     struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_TEXT_TO_REREAD,
-                                          .detail = EVD_TEXT("Its values have changed since its text was written.")};
+                                          .detail = EVD_TEXT("Its results have changed since its text was written.")};
     for (size_t i = 0; i < result->script->values.count; i++)
         evd_checklist_add_fact(&observed.facts, result->script->values.items[i].text);
+    for (size_t i = 0; i < result->script->tables.count; i++)
+        evd_checklist_add_id(&observed.facts, result->script->tables.items[i].file);
+    for (size_t i = 0; i < result->script->figures.count; i++)
+        evd_checklist_add_id(&observed.facts, result->script->figures.items[i].file);
     add_finding(result, observed, checks);
 }
 

@@ -5,6 +5,7 @@
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/outcome.h"
 #include "evidenced/records/list.h"
+#include "evidenced/synthesis/domain/scripts/definition.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
 #include "evidenced/synthesis/domain/wording/numbers.h"
@@ -133,10 +134,17 @@ struct evd_run_comparison evd_runs_compare(const struct evd_run_summary *before,
     return comparison;
 }
 
-bool evd_run_comparison_changes_values(const struct evd_run_comparison *comparison) {
-    for (size_t i = 0; i < comparison->values.count; i++) {
-        const int status = comparison->values.items[i].status.value;
-        if (status == EVD_ANALYSIS_CHANGED || status == EVD_ANALYSIS_DELETED) return true;
+static bool is_replaced(struct evd_name status) {
+    return status.value == EVD_ANALYSIS_CHANGED || status.value == EVD_ANALYSIS_DELETED;
+}
+
+bool evd_run_comparison_changes_results(const struct evd_run_comparison *comparison) {
+    for (size_t i = 0; i < comparison->values.count; i++)
+        if (is_replaced(comparison->values.items[i].status)) return true;
+    for (size_t i = 0; i < comparison->files.count; i++) {
+        const enum evd_run_part part = evd_run_path_of(comparison->files.items[i].path).part;
+        if ((part == EVD_RUN_TABLE || part == EVD_RUN_FIGURE) && is_replaced(comparison->files.items[i].status))
+            return true;
     }
     return false;
 }

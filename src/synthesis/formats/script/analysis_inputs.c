@@ -7,6 +7,13 @@
 
 #include <assert.h>
 
+/* As ev_natural takes them. */
+static const char *const scales[] = {[EVD_META_LINEAR] = "linear",
+                                     [EVD_META_LOG] = "log",
+                                     [EVD_META_LOGIT] = "logit",
+                                     [EVD_META_FISHER_Z] = "fisherZ",
+                                     [EVD_META_DOUBLE_ARCSINE] = "doubleArcsine"};
+
 struct source {
     struct evd_cell_table export;
     bool *is_kept; /* by its column */
@@ -70,12 +77,15 @@ struct evd_input_table evd_network_input(const struct evd_network *network, cons
     struct evd_buffer export = evd_buffer_of(arena, 16 * EVD_KIB);
     evd_network_write_csv(network, &export);
     const struct source source = source_of(&export, dropped, EVD_COUNT_OF(dropped), form);
+    const struct evd_text scale = evd_text_from(scales[evd_meta_measure_info(network->measure)->scale]);
+    evd_input_add_column(source.writer, EVD_TEXT("scale"));
     add_description_columns(&source);
     for (size_t at = 0, row = 0; at < network->count; at++)
         for (const size_t end = row + network->studies[at].count; row < end; row++) {
             if (cell_of(&source, row, "TE").size_bytes + cell_of(&source, row, "event1").size_bytes == 0) continue;
             const struct evd_study_data *study =
                 begin_row(&source, row, network->studies[at].id, network->studies[at].label);
+            evd_input_add_cell(source.writer, scale, true, arena);
             for (size_t i = 0; i < description_count(&source); i++)
                 evd_input_add_cell(source.writer,
                                    form->moderators[i].is_of_study ? evd_trait_at(study->traits, i).name : EVD_TEXT(""),
@@ -100,11 +110,6 @@ struct evd_input_table evd_rows_input(const struct evd_meta_report *report, cons
     static const char *const dropped[] = {"type",        "study",       "estimate",       "ci_lower",
                                           "ci_upper",    "without_",    "weight_percent", "reason",
                                           "moderator: ", "from_figure", "sample",         "in_total"};
-    static const char *const scales[] = {[EVD_META_LINEAR] = "linear",
-                                         [EVD_META_LOG] = "log",
-                                         [EVD_META_LOGIT] = "logit",
-                                         [EVD_META_FISHER_Z] = "fisherZ",
-                                         [EVD_META_DOUBLE_ARCSINE] = "doubleArcsine"};
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_measure_info *measure = evd_meta_measure_info(result->settings.measure);
     const bool is_of_total = result->total_row_results != result->row_results && result->total_row_count > 0;

@@ -3,17 +3,24 @@
 #include "evidenced/base/printable.h"
 #include "evidenced/formats/tables/csv_read.h"
 #include "evidenced/records/list.h"
+#include "evidenced/synthesis/domain/scripts/outdated.h"
 
 #include <assert.h>
 #include <utf8proc.h>
 
 enum { MOST_NAME_BYTES = 60, MOST_ROWS_BYTES = 12 * EVD_MIB, NEEDED_COLUMNS = 2 };
 
+static size_t *uses_of(struct evd_input_writer *writer, struct evd_text name) {
+    return EVD_UUID_MAP_ENSURE(&writer->names, evd_uuid_derive("inputColumn", &name, 1), size_t);
+}
+
 struct evd_input_writer *evd_input_writer_new(struct evd_arena *arena) {
     struct evd_input_writer *writer = EVD_NEW(arena, struct evd_input_writer);
     *writer = (struct evd_input_writer){
         .arena = arena, .names = evd_uuid_map_of(arena, 256), .rows = evd_buffer_of(arena, 8 * EVD_KIB)};
     evd_csv_writer_init(&writer->csv, &writer->rows, true);
+    writer->csv.is_reversible = true;
+    *uses_of(writer, EVD_TEXT(EVD_ALL_COLUMNS)) = 1;
     evd_input_add_column(writer, EVD_TEXT("study_id"));
     evd_input_add_column(writer, EVD_TEXT("study"));
     evd_input_add_column(writer, EVD_TEXT("year"));
@@ -45,10 +52,6 @@ static struct evd_text name_of(struct evd_text label, struct evd_arena *arena) {
         at += character.size_bytes;
     }
     return name.size_bytes == 0 ? EVD_TEXT("X") : evd_buffer_text(&name);
-}
-
-static size_t *uses_of(struct evd_input_writer *writer, struct evd_text name) {
-    return EVD_UUID_MAP_ENSURE(&writer->names, evd_uuid_derive("inputColumn", &name, 1), size_t);
 }
 
 void evd_input_add_column(struct evd_input_writer *writer, struct evd_text label) {
@@ -95,7 +98,7 @@ struct evd_input_table evd_input_writer_table(const struct evd_input_writer *wri
     struct evd_cell_table table = {.row_count = writer->row_count};
     for (size_t i = 0; i < writer->column_count; i++)
         if (writer->columns[i].is_used) *EVD_LIST_APPEND(arena, table.columns) = writer->columns[i].name;
-    if (writer->is_too_large || table.row_count * table.columns.count > EVD_LIMIT_INPUT_CELLS)
+    if (writer->is_too_large || table.row_count * (table.columns.count + 1) > EVD_LIMIT_INPUT_CELLS)
         return (struct evd_input_table){.problem = EVD_INPUT_IS_TOO_LARGE};
     struct evd_text rest = evd_buffer_text(&writer->rows);
     struct evd_buffer cell = evd_buffer_of(arena, 256);
@@ -110,9 +113,10 @@ struct evd_input_table evd_input_writer_table(const struct evd_input_writer *wri
     return (struct evd_input_table){.table = table};
 }
 
-static void write_row(struct evd_csv_writer *writer, const struct evd_text *cells, size_t count) {
+static void write_row(struct evd_csv_writer *writer, const struct evd_text *cells, size_t count, struct evd_text last) {
     for (size_t i = 0; i < count; i++)
         evd_csv_write_cell(writer, cells[i]);
+    evd_csv_write_cell(writer, last);
     evd_csv_write_end(writer);
 }
 
@@ -120,8 +124,8 @@ struct evd_text evd_input_csv(const struct evd_cell_table *table, struct evd_are
     struct evd_buffer out = evd_buffer_of(arena, 8 * EVD_KIB);
     struct evd_csv_writer writer;
     evd_csv_writer_init(&writer, &out, false);
-    write_row(&writer, table->columns.items, table->columns.count);
+    write_row(&writer, table->columns.items, table->columns.count, EVD_TEXT(EVD_ALL_COLUMNS));
     for (size_t row = 0; row < table->row_count; row++)
-        write_row(&writer, &table->cells[row * table->columns.count], table->columns.count);
+        write_row(&writer, &table->cells[row * table->columns.count], table->columns.count, EVD_TEXT(""));
     return evd_buffer_text(&out);
 }

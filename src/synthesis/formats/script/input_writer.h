@@ -29,7 +29,8 @@ void evd_input_add_column(struct evd_input_writer *writer, struct evd_text label
 void evd_input_begin_row(struct evd_input_writer *writer, evd_uuid study, struct evd_text label, int64_t year,
                          struct evd_arena *scratch);
 
-/** The next cell, on one line. Unless `is_safe`, what a spreadsheet would run as a formula gains an apostrophe. */
+/** The next cell, on one line. Unless `is_safe`, what a spreadsheet would run as a formula gains an apostrophe, which
+ * ev_data removes. */
 void evd_input_add_cell(struct evd_input_writer *writer, struct evd_text cell, bool is_safe, struct evd_arena *scratch);
 void evd_input_end_row(struct evd_input_writer *writer);
 

@@ -69,7 +69,8 @@ static struct evd_text label_of(const struct evd_result_column *column, struct e
 }
 
 static void add_columns(struct evd_results_input *input, struct evd_result_columns all, struct evd_arena *arena) {
-    static const char *const fixed[] = {"outcome", "yi", "vi", "series_time", "series_average", "series_error"};
+    static const char *const fixed[] = {"outcome",     "reported_as",    "yi",          "vi",
+                                        "series_time", "series_average", "series_error"};
     for (size_t i = 0; i < EVD_COUNT_OF(fixed); i++)
         evd_input_add_column(input->writer, evd_text_from(fixed[i]));
     for (size_t measure = 0; measure < EVD_END_OF_measure; measure++)
@@ -140,17 +141,29 @@ static const struct evd_result *estimate_of(struct line line) {
     return &none;
 }
 
+/* As in analyses, a picked outcome goes before the study's own name for it, and a question such as "Deaths" names its
+ * results. "True positives" names none. */
+static struct evd_text outcome_label(struct line line, struct evd_text reported) {
+    const struct evd_dataset_option *picked = evd_result_picked_outcome(&line.study->elements, line.element);
+    if (picked != NULL) return picked->label;
+    if (reported.size_bytes > 0 || line.result == NULL ||
+        evd_measure_is_in(line.result->question->measure, EVD_DIAGNOSTIC_COUNTS))
+        return reported;
+    return line.result->question->label;
+}
+
 static void add_line(const struct evd_results_input *input, struct line line, struct evd_arena *scratch) {
     static const struct evd_answer_point no_point;
     const struct evd_answer_point *point = line.point == NULL ? &no_point : line.point;
-    struct evd_text outcome = cell_of(&input->outcomes, line, scratch).text;
-    if (outcome.size_bytes == 0 && line.result != NULL) outcome = line.result->question->label;
+    const struct evd_text reported = cell_of(&input->outcomes, line, scratch).text,
+                          outcome = outcome_label(line, reported);
     if (input->outcome.size_bytes > 0 && !evd_text_equal_ignoring_case(evd_text_trim(outcome), input->outcome)) return;
     const struct evd_result *estimate = estimate_of(line);
     const struct evd_text numbers[] = {estimate->effect, estimate->variance, point->time, point->average, point->error};
     evd_input_begin_row(input->writer, line.study->labelled->id, line.study->labelled->label, line.study->study->year,
                         scratch);
     evd_input_add_cell(input->writer, outcome, false, scratch);
+    evd_input_add_cell(input->writer, evd_text_equal(reported, outcome) ? EVD_TEXT("") : reported, false, scratch);
     for (size_t i = 0; i < EVD_COUNT_OF(numbers); i++)
         evd_input_add_cell(input->writer, numbers[i], true, scratch);
     for (size_t measure = 0; measure < EVD_END_OF_measure; measure++)

@@ -2,6 +2,7 @@
 #include "synthesis/reports/counts_themes_outside/kind.h"
 
 #include "evidenced/records/list.h"
+#include "evidenced/synthesis/domain/identity/script.h"
 #include "evidenced/synthesis/domain/manuscript/results/outside.h"
 #include "evidenced/synthesis/domain/scripts/result.h"
 #include "evidenced/synthesis/formats/script/run_files.h"
@@ -67,15 +68,16 @@ static void check_references(struct evd_call *call, const struct evd_synthesis_d
 /* The studies of forms. */
 
 struct collected {
-    const struct evd_script_definition *definition;
-    struct evd_results_input **results; /* by input; NULL until it has a study */
-    struct evd_outside_data answers;    /* of an old result */
+    struct evd_script_definition *definition; /* labelled */
+    struct evd_results_input **results;       /* by input; NULL until it has a study */
+    struct evd_outside_data answers;          /* of an old result */
 };
 
 static struct collected *collected_of(struct evd_synthesis_reading *reading) {
     if (reading->state != NULL) return reading->state;
     struct collected *collected = reading->state = EVD_NEW(reading->arena, struct collected);
-    collected->definition = script_of(reading->synthesis->definition, reading->arena);
+    collected->definition = evd_script_labelled(script_of(reading->synthesis->definition, reading->arena),
+                                                reading->synthesis->at, reading->report->glossary, reading->arena);
     collected->results = EVD_NEW_ARRAY(reading->arena, struct evd_results_input *, collected->definition->inputs.count);
     collected->answers = evd_outside_data_empty("results");
     return collected;
@@ -198,11 +200,19 @@ static void repeat_figure(struct evd_synthesis_result *result) {
     if (figure->svg.size_bytes > 0) result->figure = (struct evd_texts){&figure->svg, 1};
 }
 
+static void begin_labelled(struct evd_synthesis_reading *reading, struct evd_synthesis_result *result) {
+    struct evd_synthesis *synthesis = evd_arena_copy(reading->arena, result->synthesis, sizeof *synthesis);
+    synthesis->definition = evd_arena_copy(reading->arena, synthesis->definition, sizeof *synthesis->definition);
+    synthesis->definition->script = collected_of(reading)->definition;
+    result->synthesis = synthesis;
+    evd_script_result_begin(result, reading->arena);
+}
+
 static struct evd_outcome finish(struct evd_synthesis_reading *reading, struct evd_synthesis_result *result) {
     if (reading->synthesis->definition->outside != NULL)
         evd_old_outside_finish(reading, collected_of(reading)->answers, result);
     else
-        evd_script_result_begin(result, reading->arena);
+        begin_labelled(reading, result);
     result->script->as_of = evd_stamp_ms(reading->report->request.stamp);
     if (!add_inputs(reading, result) || !add_values(reading, result) || !evd_run_shown_read(reading, result->script))
         return evd_outcome_of(EVD_STORE_IS_CORRUPT);

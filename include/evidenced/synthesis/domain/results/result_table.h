@@ -45,4 +45,9 @@ struct evd_result_cell {
 struct evd_result_cell evd_result_cell(const struct evd_elements *elements, const struct evd_element *element,
                                        const struct evd_result_column *column, struct evd_arena *arena);
 
+/** The listed outcome that is picked in the element, above it, or in an instance that one of those refers to. Or NULL.
+ */
+const struct evd_dataset_option *evd_result_picked_outcome(const struct evd_elements *elements,
+                                                           const struct evd_element *element);
+
 #endif

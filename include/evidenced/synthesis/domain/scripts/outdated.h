@@ -5,6 +5,10 @@
  * is outdated while today's input differs from that copy. Only the copy's columns count, so a correction of a column
  * that the script did not read outdates nothing, and correcting a number back makes the run current again.
  *
+ * An input leaves out its empty columns, so a copy of all of it would miss the first answer in one of them. Each
+ * input's file therefore ends with the empty column `all_columns`. A copy that has it is compared in today's columns
+ * too.
+ *
  * Rows belong to the study in their `study_id`. Cells compare as text, a column that today's input lacks is empty, and
  * the order of rows and columns means nothing. A new label counts as a change, because figures print labels.
  *
@@ -20,6 +24,8 @@
 #include "evidenced/synthesis/domain/counts_themes_outside/views.h"
 #include "evidenced/synthesis/domain/scripts/cell_table.h"
 
+#define EVD_ALL_COLUMNS "all_columns"
+
 enum { EVD_MOST_CHANGED_CELLS = 30 }; /* that one study's change lists */
 
 struct evd_input_changes {
@@ -27,6 +33,10 @@ struct evd_input_changes {
     size_t count;
     evd_uuid digest; /* of those studies as they are today; nil without changes */
 };
+
+/** The columns that count, without `all_columns`. `today` may be NULL. In the arena; borrows the names. */
+struct evd_texts evd_copy_columns(const struct evd_cell_table *copy, const struct evd_cell_table *today,
+                                  struct evd_arena *arena);
 
 /** Both tables must have `study_id` and `study`. In the arena; borrows the cells. */
 struct evd_input_changes evd_copy_compare(const struct evd_cell_table *copy, const struct evd_cell_table *today,

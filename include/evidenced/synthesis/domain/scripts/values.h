@@ -39,8 +39,8 @@ const char *evd_run_value_counts(const struct evd_run_value *value, struct evd_a
 struct evd_run_comparison evd_runs_compare(const struct evd_run_summary *before, const struct evd_run_summary *after,
                                            struct evd_arena *arena);
 
-/** Has a value of the earlier run changed or gone? */
-bool evd_run_comparison_changes_values(const struct evd_run_comparison *comparison);
+/** Is a value, table or figure of the earlier run changed or gone? */
+bool evd_run_comparison_changes_results(const struct evd_run_comparison *comparison);
 
 /** Appends a sentence for each changed value, one for each kind of changed study, and one for each kind of changed
  * file. */

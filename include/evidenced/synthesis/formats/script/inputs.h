@@ -28,14 +28,14 @@ struct evd_input_table evd_rows_input(const struct evd_meta_report *report, cons
 
 struct evd_results_input;
 
-/** Borrows the form and the outcome, which is empty for all outcomes. */
+/** Borrows the form and the outcome's present label, which is unique in the form, or empty for all outcomes. */
 struct evd_results_input *evd_results_input_new(const struct evd_result_form *form, struct evd_text outcome,
                                                 struct evd_arena *arena);
 void evd_results_input_add(struct evd_results_input *input, const struct evd_result_study *study,
                            struct evd_arena *scratch);
 struct evd_input_table evd_results_input_table(const struct evd_results_input *input, struct evd_arena *arena);
 
-/** As data/NAME.csv has it, in the arena. */
+/** As data/NAME.csv has it, with `all_columns` (see outdated.h). In the arena. */
 struct evd_text evd_input_csv(const struct evd_cell_table *table, struct evd_arena *arena);
 
 #endif

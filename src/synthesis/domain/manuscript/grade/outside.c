@@ -4,6 +4,7 @@
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/grade/certainty.h"
+#include "evidenced/synthesis/domain/scripts/definition.h"
 #include "evidenced/synthesis/migrations/readers/outside_results.h"
 
 static const struct evd_synthesis_result *find(struct evd_synthesis_results all, evd_uuid id) {
@@ -14,18 +15,27 @@ static const struct evd_synthesis_result *find(struct evd_synthesis_results all,
 }
 
 /* Ratings store it, so what goes into it must not change. */
-static evd_uuid digest_of(const struct evd_rated_value *rated, const struct evd_grade_row *row, bool is_outdated,
-                          struct evd_arena *arena) {
+static evd_uuid digest_of(const struct evd_rated_value *rated, const struct evd_grade_row *row, struct evd_text term,
+                          bool is_outdated, struct evd_arena *arena) {
     const struct evd_text parts[] = {
-        evd_text_trim(row->narrative), row->term, rated->text,
+        evd_text_trim(row->narrative), term, rated->text,
         evd_text_print(arena, "%lld %lld %d", (long long)rated->studies, (long long)rated->participants, is_outdated)};
     return evd_uuid_derive("runValue", parts, EVD_COUNT_OF(parts));
 }
 
-/* A row without a term shows a run that has no values, such as one of only figures. */
+/* With no printed numbers to compare, a rating rests on the run's data, tables and figures. */
+static void add_files(evd_uuid *digest, const struct evd_script_run *run) {
+    for (size_t i = 0; i < run->files.count; i++)
+        if (evd_run_path_of(run->files.items[i].path).part != EVD_RUN_SCRIPT)
+            evd_checklist_add_id(digest, run->files.items[i].id);
+}
+
+/* A row without a term shows the only value of a typed result, or else a run that has no values. */
 static struct evd_rated_value value_of_run(const struct evd_script_result *script, const struct evd_grade_row *row,
                                            struct evd_arena *arena) {
-    const struct evd_run_value *value = EVD_LIST_FIND(script->values, term, row->term);
+    const bool takes_only = row->term.size_bytes == 0 && script->is_typed && script->values.count == 1;
+    const struct evd_run_value *value =
+        takes_only ? script->values.items : EVD_LIST_FIND(script->values, term, row->term);
     struct evd_rated_value rated = {.text = EVD_TEXT("")};
     if (!script->has_run) return (struct evd_rated_value){.problem = "Its script has no run yet."};
     if (value == NULL && row->term.size_bytes > 0)
@@ -36,7 +46,8 @@ static struct evd_rated_value value_of_run(const struct evd_script_result *scrip
     if (value != NULL)
         rated = (struct evd_rated_value){
             .text = value->text, .studies = value->studies, .participants = value->participants};
-    rated.digest = digest_of(&rated, row, script->is_outdated, arena);
+    rated.digest = digest_of(&rated, row, value == NULL ? EVD_TEXT("") : value->term, script->is_outdated, arena);
+    if (value == NULL) add_files(&rated.digest, script->definition->run);
     return rated;
 }
 

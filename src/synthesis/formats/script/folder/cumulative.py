@@ -6,15 +6,14 @@ Then drop the folder `output` on the page in evidenced. evidenced.py describes t
 
 from statistics import NormalDist
 
-from evidenced import ev_columns, ev_data, ev_natural, ev_save
+from evidenced import ev_data, ev_natural, ev_save
 
-optional = [column for column in ("year", "subgroup", "in_total", "sample") if column in ev_columns("{input}")]
-rows = ev_data("{input}", ["measure", "scale", "yi", "vi", *optional])
+rows = ev_data("{input}", ["measure", "scale", "yi", "vi"], optional=["year", "subgroup", "in_total", "sample"])
 rows = [row for row in rows if row["yi"] is not None]
 # A study's rows in different subgroups may share participants. Then only one subgroup is taken: choose which.
-part = rows[0]["subgroup"] if "in_total" in optional else None
+part = rows[0].get("subgroup") if "in_total" in rows[0] else None
 rows = [row for row in rows if part is None or row["subgroup"] == part]
-if "sample" in optional:
+if "sample" in rows[0]:
     raise SystemExit("The rows of this analysis are correlated, which this model does not allow for.")
 rows.sort(key=lambda row: row.get("year") or float("inf"))
 

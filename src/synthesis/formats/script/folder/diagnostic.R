@@ -6,11 +6,11 @@ source("evidenced.R")
 library(metafor) # once: install.packages("metafor")
 
 # One model is fitted for each value of this column. Another may suit you: ev_columns("{input}") lists them.
-by <- intersect("outcome", ev_columns("{input}"))
+by <- "outcome"
 
-d <- ev_data("{input}", c(by, "tp", "fp", "fn", "tn"))
+d <- ev_data("{input}", c("tp", "fp", "fn", "tn"), optional = by)
 d <- d[complete.cases(d[c("tp", "fp", "fn", "tn")]), ]
-groups <- split(d, if (length(by) > 0) d[[by]] else "all studies")
+groups <- split(d, if (by %in% names(d)) d[[by]] else "all studies")
 
 fit_group <- function(rows) {
   repeated <- unique(rows$study[duplicated(rows$study_id)])
@@ -19,6 +19,9 @@ fit_group <- function(rows) {
     study_id = rows$study_id, part = rep(c("Sensitivity", "Specificity"), each = nrow(rows)),
     right = c(rows$tp, rows$tn), wrong = c(rows$fn, rows$fp)
   )
+  # This normal approximation adds 0.5 to every cell, so that a study with a zero can be used. That pulls small and
+  # very accurate studies towards 50%: 20 of 20 counts as 97.6%. Cochrane recommends the binomial model, which needs no
+  # correction: lme4::glmer(cbind(right, wrong) ~ part - 1 + (part - 1 | study_id), long, family = binomial).
   long <- escalc("PLO", xi = right, mi = wrong, data = long, add = 1 / 2, to = "all")
   rma.mv(yi, vi, mods = ~ part - 1, random = ~ part | study_id, struct = "UN", data = long)
 }

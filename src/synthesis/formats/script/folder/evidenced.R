@@ -1,7 +1,8 @@
 # Reads this folder's data, and saves your results for evidenced. It needs only base R. Do not edit it.
 #
-#   ev_data(name, columns)   data/NAME.csv as a data frame, always with study_id and study. Your result becomes
-#                            outdated when a cell that you read changes, so name only the columns that you need.
+#   ev_data(name, columns, optional)   data/NAME.csv as a data frame, always with study_id and study. Your result
+#                            becomes outdated when a cell that you read changes, so name only the columns that you
+#                            need. The `optional` ones may be missing, and outdate it when they appear.
 #                            An empty number is NA, and empty text is "".
 #   ev_columns(name)         The names of its columns.
 #   ev_natural(x, scale)     Effects on their usual scale, such as a ratio from its logarithm.
@@ -11,7 +12,7 @@
 #                 participants, digits and interval (such as "95% CrI").
 #       tables    A named list of data frames or matrices.
 #       figures   A named list of functions that draw, of ggplots, or of paths of PNG or JPEG files.
-#       scripts   Paths of the scripts to store. By default, those in this folder.
+#       scripts   Paths of the scripts to store. By default, those in this folder and its subfolders.
 
 local({
   # The folder is fixed now, so a later setwd() does no harm.
@@ -24,12 +25,16 @@ local({
   read_bytes <- function(path) readBin(path, "raw", file.size(path))
   data_path <- function(name) file.path(folder, "data", paste0(name, ".csv"))
 
-  # What was read, by input. Several scripts may source this file, so it survives unless the data were replaced.
+  # What was read, by input. Several scripts may source this file, so it survives. An input whose file was replaced
+  # must be read again, because results from its old data may still be in memory.
   earlier <- if ("evidenced" %in% search()) environment(get("ev_data", "evidenced"))
   copies <- if (identical(earlier$folder, folder)) earlier$copies else list()
+  replaced <- if (identical(earlier$folder, folder)) earlier$replaced
   for (name in names(copies)) {
     path <- data_path(name)
-    if (!file.exists(path) || !identical(read_bytes(path), copies[[name]]$bytes)) copies[[name]] <- NULL
+    if (file.exists(path) && identical(read_bytes(path), copies[[name]]$bytes)) next
+    copies[[name]] <- NULL
+    replaced <- union(replaced, name)
   }
 
   # read.csv depends on the locale and changes line ends inside cells, and the copy must be exact.
@@ -60,18 +65,30 @@ local({
     list(bytes = bytes, cells = parse_csv(bytes, name))
   }
 
+  # In the file, an apostrophe keeps a spreadsheet from running text such as +/+ as a formula.
+  unguarded <- function(cells) {
+    sign <- "[-=+@\uff1d\uff0b\uff0d\uff20]"
+    guard <- paste0("^'(?='*+(?![-+]([0-9]+[.]?[0-9]*|[.][0-9]+)$)", sign, ")|(?<=;)'(?='*\"*", sign, ")")
+    gsub(guard, "", cells, perl = TRUE)
+  }
+
   typed <- function(cells, column) {
+    cells <- unguarded(cells)
     is_number <- grepl("^[-+]?([0-9]+[.]?[0-9]*|[.][0-9]+)([eE][-+]?[0-9]+)?$", cells)
     is_text <- column %in% c("study_id", "study") || !all(is_number | cells == "")
     if (is_text) cells else as.numeric(cells)
   }
 
-  ev_columns <- function(name) colnames(read_input(name)$cells)
+  # In a copy, this empty column says that everything was read, so that a new column outdates the result too.
+  all_columns <- "all_columns"
 
-  ev_data <- function(name, columns = NULL) {
+  ev_columns <- function(name) setdiff(colnames(read_input(name)$cells), all_columns)
+
+  ev_data <- function(name, columns = NULL, optional = NULL) {
     input <- read_input(name)
-    offered <- colnames(input$cells)
-    columns <- union(c("study_id", "study"), if (is.null(columns)) offered else columns)
+    offered <- setdiff(colnames(input$cells), all_columns)
+    watched <- c(optional, if (is.null(columns)) all_columns)
+    columns <- union(c("study_id", "study"), if (is.null(columns)) offered else c(columns, intersect(optional, offered)))
     unknown <- setdiff(columns, offered)
     if (length(unknown) > 0)
       fail('The input "', name, '" has no column ', paste(unknown, collapse = ", "), ". It has: ",
@@ -79,8 +96,9 @@ local({
     copy <- if (is.null(copies[[name]])) input else copies[[name]]
     if (!identical(copy$bytes, input$bytes))
       fail("data/", name, ".csv changed after it was read. Run the whole script again, from its first line.")
-    copy$columns <- union(copy$columns, columns)
+    copy$columns <- union(copy$columns, c(columns, watched))
     copies[[name]] <<- copy
+    replaced <<- setdiff(replaced, name)
     frame <- lapply(columns, function(column) typed(unname(input$cells[, column]), column))
     structure(frame, names = columns, row.names = seq_len(nrow(input$cells)), class = "data.frame")
   }
@@ -170,6 +188,7 @@ local({
 
   write_script <- function(from, to) {
     bytes <- read_bytes(from)
+    if (length(bytes) == 0) bytes <- as.raw(10) # a run has no empty files
     if (!validUTF8(rawToChar(bytes))) bytes <- iconv(list(bytes), "windows-1252", "UTF-8", "?", toRaw = TRUE)[[1]]
     writeBin(bytes, to)
   }
@@ -179,14 +198,29 @@ local({
     if (length(items) == 0) return(character())
     if (is.object(items) || is.function(items) || is.null(names(items)) || any(names(items) == ""))
       fail("`", what, "` must be a list with names, such as list(first = ...).")
-    is_bad <- grepl('[\\\\/:*?"<>|[:cntrl:]]|^[. ]|[. ]$', names(items)) | duplicated(tolower(names(items)))
+    parts <- if (what == "scripts") strsplit(names(items), "/") else as.list(names(items))
+    is_bad <- vapply(parts, function(part) any(grepl('[\\\\/:*?"<>|[:cntrl:]]|^[. ]|[. ]$', part)), TRUE) |
+      duplicated(tolower(names(items)))
     if (any(is_bad)) fail('The name "', names(items)[is_bad][1], '" in `', what, "` is repeated, or cannot be a file's.")
     names(items)
   }
 
-  own_scripts <- function() {
-    found <- list.files(folder, "[.](r|rmd|qmd|py|stan|jags)$", ignore.case = TRUE)
-    file.path(folder, setdiff(found, c("evidenced.R", "evidenced.py")))
+  # Not those of installed packages, of an earlier output, or of another download.
+  own_scripts <- function(within = folder) {
+    paths <- file.path(within, setdiff(list.files(within), c("evidenced.R", "evidenced.py")))
+    is_folder <- dir.exists(paths)
+    marks <- c("pyvenv.cfg", "conda-meta", "Meta/package.rds", "evidenced.R")
+    is_foreign <- function(path) {
+      grepl("^(renv|packrat|output([- ].*)?)$", basename(path)) || any(file.exists(file.path(path, marks)))
+    }
+    c(grep("[.](r|rmd|qmd|py|stan|jags)$", paths[!is_folder], ignore.case = TRUE, value = TRUE),
+      unlist(lapply(Filter(Negate(is_foreign), paths[is_folder]), own_scripts)))
+  }
+
+  # A script keeps its place in the folder, so that source("R/helpers.R") works in the next download.
+  stored_paths <- function(scripts) {
+    paths <- file.path(normalizePath(dirname(scripts), winslash = "/"), basename(scripts))
+    ifelse(startsWith(paths, paste0(folder, "/")), substring(paths, nchar(folder) + 2), basename(paths))
   }
 
   replace_output <- function(fresh) {
@@ -203,21 +237,25 @@ local({
 
   ev_save <- function(values = NULL, tables = list(), figures = list(), scripts = own_scripts()) {
     list(values, tables, figures) # evaluated first, since they may call ev_data
+    if (length(replaced) > 0)
+      fail("data/", replaced[1], ".csv was replaced after it was read. Run the script that reads it again, or restart R.")
     if (length(copies) == 0) fail("Read the data with ev_data(), so that evidenced can tell when they change.")
     fresh <- tempfile("output-new-", folder)
     on.exit(unlink(fresh, recursive = TRUE))
     place <- function(part, name) {
-      dir.create(file.path(fresh, part), recursive = TRUE, showWarnings = FALSE)
+      dir.create(dirname(file.path(fresh, part, name)), recursive = TRUE, showWarnings = FALSE)
       file.path(fresh, part, name)
     }
     if (!is.null(values)) write_values(values, place(".", "values.csv"))
     for (name in checked_names(tables, "tables")) write_table(tables[[name]], place("tables", paste0(name, ".csv")))
     for (name in checked_names(figures, "figures")) write_figure(figures[[name]], place("figures", name))
-    names(scripts) <- basename(scripts)
+    if (length(scripts) > 0) names(scripts) <- stored_paths(scripts)
     for (name in checked_names(scripts, "scripts")) write_script(scripts[[name]], place("scripts", name))
     for (name in names(copies)) {
       copy <- copies[[name]]
-      columns <- lapply(copy$columns, function(column) copy$cells[, column])
+      columns <- lapply(copy$columns, function(column) {
+        if (column %in% colnames(copy$cells)) copy$cells[, column] else rep("", nrow(copy$cells))
+      })
       write_csv(columns, copy$columns, place("read", paste0(name, ".csv")))
     }
     replace_output(fresh)

@@ -12,6 +12,11 @@ __all__ = ["ev_columns", "ev_data", "ev_natural", "ev_save"]
 
 _FOLDER = Path(__file__).resolve().parent
 _NUMBER = re.compile(r"[-+]?([0-9]+\.?[0-9]*|\.[0-9]+)([eE][-+]?[0-9]+)?")
+# In the file, an apostrophe keeps a spreadsheet from running text such as +/+ as a formula.
+_SIGN = "[-=+@\uff1d\uff0b\uff0d\uff20]"
+_GUARD = re.compile(f"^'(?='*(?![-+]([0-9]+[.]?[0-9]*|[.][0-9]+)$){_SIGN})|(?<=;)'(?='*\"*{_SIGN})")
+# In a copy, this empty column says that everything was read, so that a new column outdates the result too.
+_ALL_COLUMNS = "all_columns"
 _TEXTS = ["term", "measure", "interval"]
 _NUMBERS = ["estimate", "conf.low", "conf.high", "p.value", "studies", "participants", "digits"]
 _copies = {}  # by input: its rows as they were first read, and the columns asked for
@@ -29,11 +34,14 @@ def _read(name):
 
 
 def _cells(rows, column):
+    if column not in rows[0]:
+        return [""] * (len(rows) - 1)
     at = rows[0].index(column)
     return [row[at] for row in rows[1:]]
 
 
 def _typed(cells, column):
+    cells = [_GUARD.sub("", cell) for cell in cells]
     if column in ("study_id", "study") or not all(cell == "" or _NUMBER.fullmatch(cell) for cell in cells):
         return cells
     return [None if cell == "" else int(cell) if cell.lstrip("+-").isdigit() else float(cell) for cell in cells]
@@ -41,24 +49,28 @@ def _typed(cells, column):
 
 def ev_columns(name):
     """The names of the columns of data/NAME.csv."""
-    return _read(name)[0]
+    return [column for column in _read(name)[0] if column != _ALL_COLUMNS]
 
 
-def ev_data(name, columns=None):
+def ev_data(name, columns=None, optional=()):
     """data/NAME.csv as a list of dicts, always with study_id and study. pandas.DataFrame takes it as it is.
 
     Your result becomes outdated when a cell that you read changes, so name only the columns that you need.
+    The `optional` ones may be missing, and outdate it when they appear.
     An empty number is None, and empty text is "".
     """
     rows = _read(name)
-    columns = list(dict.fromkeys(["study_id", "study", *(rows[0] if columns is None else columns)]))
-    unknown = [column for column in columns if column not in rows[0]]
+    offered = [column for column in rows[0] if column != _ALL_COLUMNS]
+    watched = [_ALL_COLUMNS] if columns is None else list(optional)
+    wanted = offered if columns is None else [*columns, *(column for column in watched if column in offered)]
+    columns = list(dict.fromkeys(["study_id", "study", *wanted]))
+    unknown = [column for column in columns if column not in offered]
     if unknown:
-        raise ValueError(f'The input "{name}" has no column {", ".join(unknown)}. It has: {", ".join(rows[0])}')
+        raise ValueError(f'The input "{name}" has no column {", ".join(unknown)}. It has: {", ".join(offered)}')
     first, asked = _copies.setdefault(name, (rows, {}))
     if first != rows:
         raise ValueError(f"data/{name}.csv changed after it was read. Restart Python, and run the whole script again.")
-    asked.update(dict.fromkeys(columns))
+    asked.update(dict.fromkeys(columns + watched))
     return [dict(zip(columns, row)) for row in zip(*(_typed(_cells(rows, column), column) for column in columns))]
 
 
@@ -135,18 +147,33 @@ def _write_figure(figure, stem):
         raise ValueError(f"{figure} is not a PNG or JPEG file.")
 
 
-def _checked(items):
+def _checked(items, has_folders=False):
     """The names become those of files, which must work on every system."""
     names = [name.lower() for name, _ in items]
     for name, _ in items:
-        if re.search(r'[\\/:*?"<>|\x00-\x1f]|^[. ]|[. ]$|^$', name) or names.count(name.lower()) > 1:
+        parts = name.split("/") if has_folders else [name]
+        is_bad = any(re.search(r'[\\/:*?"<>|\x00-\x1f]|^[. ]|[. ]$|^$', part) for part in parts)
+        if is_bad or names.count(name.lower()) > 1:
             raise ValueError(f'The name "{name}" is repeated, or cannot be a file\'s.')
     return items
 
 
-def _own_scripts():
-    kinds = (".py", ".r", ".rmd", ".qmd", ".stan", ".jags")
-    return [path for path in sorted(_FOLDER.iterdir()) if path.suffix.lower() in kinds and path.stem != "evidenced"]
+def _own_scripts(within=_FOLDER):
+    """Not those of installed packages, of an earlier output, or of another download."""
+    marks = ("pyvenv.cfg", "conda-meta", "Meta/package.rds", "evidenced.R")
+    for path in sorted(within.iterdir()):
+        if re.fullmatch(r"\..*|evidenced\.(R|py)|renv|packrat|output([- ][^.]*)?", path.name):
+            continue
+        if path.is_file() and path.suffix.lower() in (".py", ".r", ".rmd", ".qmd", ".stan", ".jags"):
+            yield path
+        elif path.is_dir() and not any((path / mark).exists() for mark in marks):
+            yield from _own_scripts(path)
+
+
+def _stored_path(script):
+    """A script keeps its place in the folder, so that its imports work in the next download."""
+    path = Path(script).parent.resolve() / Path(script).name
+    return path.relative_to(_FOLDER).as_posix() if _FOLDER in path.parents else path.name
 
 
 def _replace_output(fresh):
@@ -170,14 +197,14 @@ def ev_save(values=None, tables=None, figures=None, scripts=None):
              measure, studies, participants, digits and interval (such as "95% CrI").
     tables   A dict of lists of dicts or of DataFrames, by name.
     figures  A dict of matplotlib figures or of paths of PNG or JPEG files, by name.
-    scripts  Paths of the scripts to store. By default, those in this folder.
+    scripts  Paths of the scripts to store. By default, those in this folder and its subfolders.
     """
     if not _copies:
         raise ValueError("Read the data with ev_data(), so that evidenced can tell when they change.")
     fresh = _FOLDER / f"output-new-{uuid.uuid4().hex[:8]}"
 
     def place(part, name):
-        (fresh / part).mkdir(parents=True, exist_ok=True)
+        (fresh / part / name).parent.mkdir(parents=True, exist_ok=True)
         return fresh / part / name
 
     try:
@@ -189,8 +216,9 @@ def ev_save(values=None, tables=None, figures=None, scripts=None):
             _write_table(table, place("tables", f"{name}.csv"))
         for name, figure in _checked(list((figures or {}).items())):
             _write_figure(figure, place("figures", name))
-        for name, path in _checked([(Path(path).name, path) for path in (_own_scripts() if scripts is None else scripts)]):
-            shutil.copyfile(path, place("scripts", name))
+        stored = [(_stored_path(path), path) for path in (_own_scripts() if scripts is None else scripts)]
+        for name, path in _checked(stored, has_folders=True):
+            place("scripts", name).write_bytes(Path(path).read_bytes() or b"\n")  # a run has no empty files
         _replace_output(fresh)
     finally:
         shutil.rmtree(fresh, ignore_errors=True)

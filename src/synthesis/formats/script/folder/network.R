@@ -7,10 +7,10 @@ library(netmeta) # once: install.packages("netmeta")
 
 # The arms' numbers are read too, so that the page can show which of them was corrected.
 arms <- grep("^(event|n|mean|sd|time)[12]$", ev_columns("{input}"), value = TRUE)
-d <- ev_data("{input}", c("treat1", "treat2", arms, "TE", "seTE", "sm"))
+d <- ev_data("{input}", c("treat1", "treat2", arms, "TE", "seTE", "sm", "scale"))
 d <- d[!is.na(d$TE), ] # such as two arms without events
 measure <- d$sm[1]
-natural <- if (measure %in% c("RD", "MD", "SMD")) identity else exp
+natural <- function(x) ev_natural(x, d$scale)
 
 # What the others are compared with. Write its name here, such as "Placebo".
 reference <- names(which.max(table(d$treat2)))

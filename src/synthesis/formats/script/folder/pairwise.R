@@ -5,10 +5,9 @@
 source("evidenced.R")
 library(metafor) # once: install.packages("metafor")
 
-optional <- intersect(c("year", "subgroup", "in_total", "sample"), ev_columns("{input}"))
 # The arms' numbers are read too, so that the page can show which of them was corrected.
 arms <- grep("^([acxnrt]|(n|m|sd|x|t)[12])i$", ev_columns("{input}"), value = TRUE)
-d <- ev_data("{input}", c("measure", "scale", arms, "yi", "vi", optional))
+d <- ev_data("{input}", c("measure", "sm", "scale", arms, "yi", "vi"), optional = c("year", "subgroup", "in_total", "sample"))
 d <- d[!is.na(d$yi), ]
 # A study's rows in different subgroups may share participants. Then only one subgroup is taken: choose which.
 part <- if ("in_total" %in% names(d)) d$subgroup[1]
@@ -26,7 +25,9 @@ ev_save(
   values = data.frame(
     term = paste(c("Pooled effect", part), collapse = ", "),
     measure = d$measure[1], studies = length(unique(d$study_id)),
-    estimate = natural(fit$beta[1]), conf.low = natural(fit$ci.lb), conf.high = natural(fit$ci.ub), p.value = fit$pval
+    estimate = natural(fit$beta[1]), conf.low = natural(fit$ci.lb), conf.high = natural(fit$ci.ub),
+    # For a single proportion, rate or mean, it would only test against 50%, 1 or 0.
+    p.value = if (d$sm[1] %in% c("PLO", "PFT", "IRLN", "MN")) NA else fit$pval
   ),
   tables = list(
     "Influence of each study" = data.frame(

@@ -9,8 +9,7 @@ library(splines)
 # The column with the number. ev_columns("{input}") lists them.
 moderator <- "year"
 
-optional <- intersect(c("subgroup", "in_total", "sample"), ev_columns("{input}"))
-d <- ev_data("{input}", c("measure", "scale", "yi", "vi", moderator, optional))
+d <- ev_data("{input}", c("measure", "scale", "yi", "vi", moderator), optional = c("subgroup", "in_total", "sample"))
 d <- d[!is.na(d$yi), ]
 # A study's rows in different subgroups may share participants. Then only one subgroup is taken: choose which.
 part <- if ("in_total" %in% names(d)) d$subgroup[1]

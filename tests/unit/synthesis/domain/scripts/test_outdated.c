@@ -48,6 +48,8 @@ START_TEST(a_copy_is_compared_study_by_study_in_its_own_columns) {
         {"study a b/A 1 2/B 3 4/A 5 6/", "study b a/B 4 3/A 6 5/A 2 1/", ""},
         {"study a/A 1/", "study a b/A 1 9/", ""},
         {"study a b/A 1 /", "study a/A 1/", ""},
+        {"study all_columns a/A  1/", "study a/A 1/", ""},
+        {"study all_columns a/A  1/B  2/", "study b a/A  1/B 9 2/", "B changed b:>9."},
         {"study a b/A 1 /B 1 2/", "study a/A 1/B 1/", "B changed b:2>."},
         {"study a/A 1/", "study a/A 1.0/", "A changed a:1>1.0."},
         {"study a b/A 1 23/", "study a b/A 12 3/", "A changed a:1>12 b:23>3."},

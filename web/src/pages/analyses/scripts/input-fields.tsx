@@ -29,7 +29,9 @@ export function InputFields({ number, input, others, exportable, onChange, onRem
         label={isOfForm ? 'Form' : 'Analysis'}
         options={candidatesFor(input.export, exportable)}
         value={isOfForm ? input.formId : input.analysisId}
-        onChange={(id) => onChange({ ...input, outcome: undefined, [isOfForm ? 'formId' : 'analysisId']: id })}
+        onChange={(id) =>
+          onChange({ ...input, outcome: undefined, outcomeId: undefined, [isOfForm ? 'formId' : 'analysisId']: id })
+        }
       />
       {isOfForm && (
         <Select
@@ -37,7 +39,7 @@ export function InputFields({ number, input, others, exportable, onChange, onRem
           none="All outcomes"
           options={[...outcomeNames].map((name) => [name, name])}
           value={input.outcome}
-          onChange={(outcome) => onChange({ ...input, outcome })}
+          onChange={(outcome) => onChange({ ...input, outcome, outcomeId: undefined })}
         />
       )}
       <Field label="Called in the script">

@@ -20,7 +20,7 @@ export function ScriptView(props: ViewProps) {
   const { link, archived } = useProject();
   const { id, definition } = result.synthesis;
   const run = result.script!;
-  const rated = ratedRowsOf(useGradeSummary(run.values.length > 0).value, id);
+  const rated = ratedRowsOf(useGradeSummary(run.values.length > 0).value, id, run);
   const scripts = scriptPaths(definition.script);
   const labels = { ...TABS, ...(!run.hasRun && { data: 'Data' }) };
   const tabs = (Object.keys(TABS) as (keyof typeof TABS)[]).filter(
@@ -36,7 +36,7 @@ export function ScriptView(props: ViewProps) {
       {definition.script?.needsRereading && (
         <Note tone="warn">
           <span class="grow">
-            The values have changed since <a href={`${link('syntheses', id)}?tab=text`}>your text</a> was written. Read
+            The results have changed since <a href={`${link('syntheses', id)}?tab=text`}>your text</a> was written. Read
             it again.
           </span>
           <Button disabled={archived} onClick={() => update(definition, { textReread: true })}>

@@ -32,9 +32,8 @@ export function TypedDialog({ result: latest, update, onClose }: ViewProps & { o
   const result = opened ?? latest;
   const { id, version, definition } = result.synthesis;
   const run = result.script!;
-  const [values, setValues] = useState(() =>
-    run.hasRun ? run.values.map((value) => typedValue(value, definition.name)) : [blankValue(definition.name)],
-  );
+  const storedValues = run.values.map((value) => typedValue(value, definition.name));
+  const [values, setValues] = useState(run.hasRun ? storedValues : [blankValue(definition.name)]);
   const [figure, setFigure] = useState<File>();
   const [dropsFigure, setDropsFigure] = useState(false);
   const downloaded = preferenceStore.get(downloadKey(id));
@@ -52,6 +51,9 @@ export function TypedDialog({ result: latest, update, onClose }: ViewProps & { o
   }
 
   async function save() {
+    // Replacing a result of an earlier release outdates its ratings, even if it has the same numbers.
+    const isUnchanged = run.hasRun && !figure && !dropsFigure && valuesCsv(values) === valuesCsv(storedValues);
+    if (isUnchanged) return onClose();
     const stored = scriptOf(definition).items ?? [];
     const typed: Item[] = [
       ...values.map(({ term }): Item => ({ kind: 'value', name: term.trim(), place: 'paper' })),
@@ -75,6 +77,9 @@ export function TypedDialog({ result: latest, update, onClose }: ViewProps & { o
             It counts as computed from{' '}
             {downloaded ? `the folder that you downloaded on ${dateTime(downloaded)}` : 'today’s data'}.
           </p>
+        )}
+        {run.hasRun && definition.outside && (
+          <p>If you change it, its outcomes in the summary of findings must be rated again.</p>
         )}
         {values.map((value, index) => (
           <TypedFields

@@ -12,7 +12,7 @@ const COLUMNS = [
   'participants',
   'interval',
 ] as const;
-const MOST_DIGITS = 6;
+const MOST_DIGITS = 8;
 
 export type TypedValue = Record<(typeof COLUMNS)[number], string>;
 
@@ -26,14 +26,16 @@ const decimalsOf = (number: string) => /\.(\d+)/.exec(number)?.[1]!.length ?? 0;
 
 /** With its numbers as they are printed. A value without a term takes `name`. */
 export function typedValue(value: Schemas['RunValue'], name: string): TypedValue {
-  const printed = (number?: string) =>
-    number === undefined ? '' : Number(number).toFixed(decimalsOf(value.estimateText));
+  // In a result of an earlier release, each number has the decimals that were typed.
+  const [lowerText = '', upperText = ''] = value.limitsText?.split(' to ') ?? [];
+  const printed = (number: string | undefined, text: string) =>
+    number === undefined ? '' : Number(number).toFixed(decimalsOf(text));
   return {
     term: value.term || name,
     measure: value.measure ?? '',
-    estimate: printed(value.estimate),
-    'conf.low': printed(value.lower),
-    'conf.high': printed(value.upper),
+    estimate: printed(value.estimate, value.estimateText),
+    'conf.low': printed(value.lower, lowerText),
+    'conf.high': printed(value.upper, upperText),
     'p.value': value.p ?? '',
     studies: `${value.studies ?? ''}`,
     participants: `${value.participants ?? ''}`,
