@@ -5,7 +5,6 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, wr
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { confirm } from '../http/support/analyses.js';
 import type { Schemas } from '../http/support/caller.js';
 import { Daemon } from '../http/support/daemon.js';
 import { reviewOf } from '../http/support/outcome-form.js';
@@ -14,7 +13,6 @@ import { means, trial } from '../http/support/pooling.js';
 import { importFile } from '../http/support/revman.js';
 import { body } from '../http/support/screening.js';
 import { correct, OwnScript, uploaded } from '../http/support/scripts.js';
-import { animalReview, cohorts } from '../http/support/shams.js';
 import { dataSet, metaRscript, skip } from './r.js';
 
 const NETMETA = metaRscript();
@@ -76,18 +74,6 @@ test(
     assert.equal(numbersOf(await run(network, NETMETA), 'grp_counseling v no_contact'), '2.9617 1.3485 6.5044');
   },
 );
-
-test('a network of normalised mean differences stays in percent', { skip: skip || lacksNetmeta }, async () => {
-  const study = cohorts({ Drug: [25, 4, 8], Vehicle: [40, 3, 12], Sham: [4, 1, 6] });
-  const review = await animalReview(daemon, [study, study]);
-  const analysisId = await confirm(review, { measure: 'NMD' });
-  const script = await OwnScript.create(review, { inputs: [{ name: 'network', export: 'network', analysisId }] });
-  const { values } = await run(script, NETMETA);
-  assert.deepEqual(
-    values.map(({ measure, estimateText }) => [measure, estimateText]),
-    [['NMD', '41.67']],
-  );
-});
 
 test('an imported sheet’s description is a column that divides the bivariate model', { skip }, async () => {
   const lines = dataSet('dat.kearon1998')

@@ -1,6 +1,7 @@
 // A team's own script: its folder, its runs, and where they show.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { confirm } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { parseCsv, parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
@@ -15,6 +16,7 @@ import { markRetracted } from './support/retractions.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { correct, OwnScript, unzipped, uploaded, uploadRunFile, type Files } from './support/scripts.js';
+import { animalReview, TWO_DOSES } from './support/shams.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
@@ -132,6 +134,34 @@ test('a form’s results of one outcome have fixed names, and estimates have yi 
   assert.match(tests['analysis.R']!, /bivariate/);
   const problem = await review.admin.refused('NotFound', 'GET', `${(await folderOf('Stroke')).path}/folder.zip`);
   assert.equal(problem.detail, 'The input “d” has no data. Its form has no results of that outcome.');
+});
+
+test('normalised mean differences make no network', async () => {
+  const review = await animalReview(daemon, [TWO_DOSES]);
+  const analysisId = await confirm(review, { measure: 'NMD' });
+  const script = await OwnScript.create(review, { inputs: [{ name: 'd', export: 'network', analysisId }] });
+  assert.match((await script.state()).inputs[0]!.problem!, /^A network needs another measure/);
+});
+
+test('without digits, a small value does not print as zero, and a count has no decimals', async () => {
+  const { script } = await network();
+  const cases = [
+    ['RD,-0.0031,-0.0049,-0.0012,', 'RD −0.0031 (95% CI −0.0049 to −0.0012)'],
+    ['OR,0.04,0.002,0.8,', 'OR 0.040 (95% CI 0.002 to 0.800)'],
+    ['MD,0.001,-1.5,1.5,', 'MD 0.00 (95% CI −1.50 to 1.50)'],
+    ['OR,1,0.5,2,', 'OR 1.00 (95% CI 0.50 to 2.00)'],
+    [',0.0591,,,', '0.059'],
+    [',0.0591,,,1', '0.1'],
+    [',12,,,', '12'],
+    [',0,,,', '0'],
+    ['%,83.461,,,', '83.46%'],
+  ];
+  const lines = cases.map(([line], at) => `T${at},${line}`);
+  await script.run({ 'values.csv': ['term,measure,estimate,conf.low,conf.high,digits', ...lines].join('\n') });
+  assert.deepEqual(
+    (await script.state()).values.map(({ text }) => text),
+    cases.map(([, text]) => text),
+  );
 });
 
 test('an input keeps its outcome through a rename, whatever a study calls it', async () => {
@@ -427,6 +457,10 @@ test('a row names a term, and its rating is outdated with the run, its printed n
 
   await correct(review, review.studies[2]!, 'events', 12, 13);
   assert.equal((await shown()).state, 'outdated');
+  assert.match(
+    JSON.stringify(await shown()),
+    /It was made for OR 0\.55 [^.]*\.31 to 0\.97\), [^.]*\. The data have changed since/,
+  );
   assert.match((await rate()).text, /This value is outdated/);
   await script.run({ 'values.csv': valuesOf('0.5498,0.3140,0.9660') });
   assert.equal((await shown()).state, 'current', 'it is printed as before');
@@ -455,6 +489,7 @@ test('a rating and a text about a run without values are outdated by its next ta
   await correct(review, review.studies[2]!, 'events', 12, 22);
   await script.run(files('0.91'));
   assert.deepEqual(await states(), ['outdated', 1]);
+  assert.match(JSON.stringify(await shown()), /The result reads the same, but/);
 
   await script.run({ 'values.csv': 'term,estimate\nDeath,0.5\n' });
   assert.match((await shown()).result!.text, /^0\.50, /, 'the only value of a typed result needs no term');

@@ -87,7 +87,7 @@ operations:
       - `read/NAME.csv`: the cells that the script read of an input, unchanged, with `study_id` and `study`. At least one.
         A copy with the empty column `all_columns`, as each input has it, is also compared in the columns that the input gains later.
       - `values.csv`: up to 500 rows with a unique `term` and an `estimate`. Optional columns are `conf.low`, `conf.high`, `p.value`,
-        `measure`, `studies`, `participants`, `digits` (2) and `interval` ("95% CI"). Others are ignored. `NA` is an empty cell.
+        `measure`, `studies`, `participants`, `digits` (2; more for a small value, and none for a whole number without limits) and `interval` ("95% CI"). Others are ignored. `NA` is an empty cell.
       - `tables/NAME.csv`: headings, and up to 500 rows of 30 cells.
       - `figures/NAME.png`, `.jpg` or `.jpeg`.
       - `scripts/NAME`: any text.

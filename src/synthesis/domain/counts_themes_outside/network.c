@@ -144,6 +144,9 @@ static void hold_back_undirected_changes(const struct run *run) {
 static const char *problem_of(const struct evd_analysis_definition *definition, const struct evd_form_data *form,
                               const struct evd_form_data *bias_form, struct evd_arena *scratch) {
     if (!evd_analysis_measure(definition)->has_comparator) return "A network needs an analysis that compares two arms.";
+    if (evd_analysis_measure(definition)->is_normalised)
+        return "A network needs another measure, such as SMD. Normalised mean differences against different controls "
+               "do not add up.";
     if (definition->subgroups_within.value != 0) return "A network needs an analysis without subgroups within studies.";
     if (form == NULL) return NULL;
     const struct evd_restrictions restrictions =

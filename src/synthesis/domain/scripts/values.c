@@ -53,15 +53,32 @@ static struct evd_text text_of(const struct evd_run_value *value, double p, stru
     if (value->limits_text.size_bytes > 0)
         evd_buffer_print(&details, "%s %s", value->interval.bytes, value->limits_text.bytes);
     if (!isnan(p)) evd_buffer_add_item(&details, "; ", evd_text_from(evd_meta_p(p, arena)));
-    evd_buffer_add_text(&text, value->measure);
+    const bool is_percentage = evd_text_equal(value->measure, EVD_TEXT("%"));
+    if (!is_percentage) evd_buffer_add_text(&text, value->measure);
     evd_buffer_add_item(&text, " ", value->estimate_text);
+    if (is_percentage) evd_buffer_add_text(&text, value->measure);
     if (details.size_bytes > 0) evd_buffer_print(&text, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(evd_buffer_text(&details)));
     return evd_text_copy(arena, evd_buffer_text(&text));
 }
 
+/* Enough for two significant digits of the largest number, and so that an interval which excludes 0 is printed so. A
+ * whole number without limits, such as a count, needs none. */
+static int default_digits(const struct evd_value_line *line) {
+    if (isnan(line->lower) && line->estimate == round(line->estimate)) return 0;
+    const double largest = fmax(fabs(line->estimate), fmax(fabs(line->lower), fabs(line->upper))),
+                 nearest = line->lower > 0   ? line->lower
+                           : line->upper < 0 ? -line->upper
+                                             : 1;
+    int digits = DEFAULT_DIGITS;
+    while (digits < MOST_DIGITS && largest > 0 &&
+           (round(largest * pow(10, digits)) < 10 || nearest * pow(10, digits) <= 0.5))
+        digits++;
+    return digits;
+}
+
 struct evd_run_value evd_run_value_of(const struct evd_value_line *line, struct evd_arena *arena) {
     assert(evd_value_line_fault(line) == NULL);
-    const int digits = isnan(line->digits) ? DEFAULT_DIGITS : (int)lround(line->digits);
+    const int digits = isnan(line->digits) ? default_digits(line) : (int)lround(line->digits);
     struct evd_run_value value = {.term = evd_text_copy(arena, line->term),
                                   .measure = evd_text_copy_if_any(arena, line->measure),
                                   .estimate = decimal_of(line->estimate, arena),

@@ -312,12 +312,18 @@ static struct evd_text change_of(const struct evd_grade_row_view *row, const str
     if (evidence != NULL && is_only_retracted_since(row->rating, *evidence, arena))
         return evd_text_print(arena, "It does not take into account that %s a retracted report.",
                               evd_count_text((int64_t)evidence->retracted_count, "study has", "studies have", arena));
+    if (row->result->is_of_outdated_run)
+        return evd_text_print(arena,
+                              "It was made for " EVD_TEXT_FMT ". The data have changed since that result was computed.",
+                              EVD_TEXT_ARG(rated));
     if (!evd_uuid_is_nil(row->analysis) && evd_text_equal(rated, row->result->text))
         return evd_text_print(arena,
                               "The pooled effect reads the same, but a study's numbers%s, the "
                               "direction, an assumed value or the smallest important effect has changed.",
                               evidence != NULL && evidence->retracted_count > 0 ? ", risk of bias or retraction"
                                                                                 : " or risk of bias");
+    if (evd_text_equal(rated, row->result->text))
+        return EVD_TEXT("The result reads the same, but what it rests on has changed.");
     return evd_text_print(arena, "It was made for " EVD_TEXT_FMT ". The result is now " EVD_TEXT_FMT ".",
                           EVD_TEXT_ARG(rated), EVD_TEXT_ARG(row->result->text));
 }

@@ -7,6 +7,18 @@ import { shortCells, type Run } from './run';
 
 const AT_FIRST = 4;
 
+/** metafor's names say little outside a script, and `ci` suggests a confidence interval. */
+const COLUMN_WORDS = new Map([
+  ['ai', 'Intervention, events'],
+  ['n1i', 'Intervention, participants'],
+  ['m1i', 'Intervention, mean'],
+  ['sd1i', 'Intervention, SD'],
+  ['ci', 'Control, events'],
+  ['n2i', 'Control, participants'],
+  ['m2i', 'Control, mean'],
+  ['sd2i', 'Control, SD'],
+]);
+
 /** Each study that differs from the run's copy, with its old and new cells. */
 export function StudyChanges({ inputs }: Pick<Run, 'inputs'>) {
   const { link } = useProject();
@@ -32,7 +44,7 @@ export function StudyChanges({ inputs }: Pick<Run, 'inputs'>) {
                   const [was, now] = shortCells(before, after);
                   return (
                     <span>
-                      <code>{column}</code> {was} → <b>{now}</b>
+                      {COLUMN_WORDS.get(column) ?? <code>{column}</code>} {was} → <b>{now}</b>
                     </span>
                   );
                 })}
