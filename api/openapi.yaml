@@ -28426,8 +28426,9 @@ paths:
         limits of UploadOutsideFigure. Text is UTF-8. A run has these paths:
 
         - `read/NAME.csv`: the cells that the script read of an input, unchanged, with `study_id` and `study`. At least one.
+          A copy with the empty column `all_columns`, as each input has it, is also compared in the columns that the input gains later.
         - `values.csv`: up to 500 rows with a unique `term` and an `estimate`. Optional columns are `conf.low`, `conf.high`, `p.value`,
-          `measure`, `studies`, `participants`, `digits` (2) and `interval` ("95% CI"). Others are ignored. `NA` is an empty cell.
+          `measure`, `studies`, `participants`, `digits` (2; more for a small value, and none for a whole number without limits) and `interval` ("95% CI"). Others are ignored. `NA` is an empty cell.
         - `tables/NAME.csv`: headings, and up to 500 rows of 30 cells.
         - `figures/NAME.png`, `.jpg` or `.jpeg`.
         - `scripts/NAME`: any text.
@@ -63861,8 +63862,8 @@ components:
           description: Its output.
         needsRereading:
           type: boolean
-          description: Set by the daemon when a run changes the values under an unchanged text. Editing the text or `textReread`
-            clears it.
+          description: Set by the daemon when a run changes values, tables or figures under an unchanged text. Editing the text or
+            `textReread` clears it.
     ScriptDefinitionInputOrNull:
       type:
         - object
@@ -63909,14 +63910,14 @@ components:
           type:
             - boolean
             - "null"
-          description: Set by the daemon when a run changes the values under an unchanged text. Editing the text or `textReread`
-            clears it.
+          description: Set by the daemon when a run changes values, tables or figures under an unchanged text. Editing the text or
+            `textReread` clears it.
       additionalProperties: false
     ScriptInput:
       type: object
       description: |-
         A table for a script, with `study_id`, `study`, `year`, the numbers, and each description under its label. Empty columns are left out.
-        A network has the columns of `network.csv`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm` and `scale`.
+        A network has the columns of `network.csv`, and `scale`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm` and `scale`.
         A form's results have a line for each arm's result or estimate, with names such as `outcome`, `events`, `n`, `mean`, `tp` and `yi`.
       required:
         - name
@@ -63942,12 +63943,17 @@ components:
           type: string
           maxLength: 2000
           x-max-bytes: 2000
-          description: Only the form's results of the outcome with this name.
+          description: Only the form's results of this outcome. GetSynthesisResult gives its present name.
+        outcomeId:
+          type: string
+          format: uuid
+          description: Set by the daemon for an outcome that the form lists, so that the input keeps it through a rename. Send it
+            back, unless you change `outcome`.
     ScriptInputInput:
       type: object
       description: |-
         A table for a script, with `study_id`, `study`, `year`, the numbers, and each description under its label. Empty columns are left out.
-        A network has the columns of `network.csv`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm` and `scale`.
+        A network has the columns of `network.csv`, and `scale`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm` and `scale`.
         A form's results have a line for each arm's result or estimate, with names such as `outcome`, `events`, `n`, `mean`, `tp` and `yi`.
       required:
         - name
@@ -63979,7 +63985,14 @@ components:
             - "null"
           maxLength: 2000
           x-max-bytes: 2000
-          description: Only the form's results of the outcome with this name.
+          description: Only the form's results of this outcome. GetSynthesisResult gives its present name.
+        outcomeId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Set by the daemon for an outcome that the form lists, so that the input keeps it through a rename. Send it
+            back, unless you change `outcome`.
       additionalProperties: false
     ScriptItem:
       type: object
@@ -68708,7 +68721,7 @@ components:
           type:
             - boolean
             - "null"
-          description: You have reread a script's text beside its new values.
+          description: You have reread a script's text beside its new results.
       additionalProperties: false
     UpgradeRequest:
       type: object
