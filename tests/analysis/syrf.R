@@ -19,10 +19,15 @@ comparisons <- list(
   ": effect of the model" = pairs_of(diseased & !treated, !diseased & !treated, "point"),
   ": healthy animals" = pairs_of(!diseased & treated, !diseased & !treated, "point")
 )
-last <- tapply(d$TimeInMinute, d$series, max)
-compared <- rbind(comparisons[[1]][c("series", "TimeInMinute")], comparisons[[3]][c("series", "TimeInMinute")])
-last_compared <- tapply(compared$TimeInMinute, compared$series, max)
-last[names(last_compared)] <- last_compared
+
+# A treated cohort's last time. A control meets its sham at the times of its treated cohorts, or else at their last.
+is_last <- function(p) p$TimeInMinute == ave(p$TimeInMinute, paste(p$series, p$CohortId), FUN = max)
+if (!takes_all_times) {
+  for (at in c(1, 3)) comparisons[[at]] <- comparisons[[at]][is_last(comparisons[[at]]), ]
+  model <- comparisons[[2]]
+  is_used <- paste(model$point, model$CohortId) %in% paste(comparisons[[1]]$point, comparisons[[1]]$CohortId.c)
+  comparisons[[2]] <- model[is_used | (is_last(model) & !ave(is_used, paste(model$series, model$CohortId), FUN = any)), ]
+}
 
 # Rows that share a cohort, directly or through other rows, get one number.
 samples_of <- function(p) {
@@ -53,7 +58,6 @@ lines_of <- function(name, p) {
 lines <- NULL
 for (at in seq_along(comparisons)) {
   p <- comparisons[[at]]
-  if (!takes_all_times) p <- p[p$TimeInMinute == last[p$series], ]
   for (outcome in unique(p$`Type of outcome:`))
     lines <- rbind(lines, lines_of(paste0(outcome, names(comparisons)[at]), p[p$`Type of outcome:` == outcome, ]))
 }

@@ -44,8 +44,9 @@ const SPELLINGS = workbook({
 
 test('labels with one first author and year are one question, which proposes a study with experiments', async () => {
   const { questions } = await previewOf(daemon, SPELLINGS, { answers: answerList(MEANS) });
-  const { open, proposal } = questions.find(({ id }) => id === 'suffixes')!;
+  const { open, proposal, text } = questions.find(({ id }) => id === 'suffixes')!;
   assert.deepEqual([open, proposal], [true, 'experiments']);
+  assert.match(text, /year\. So do the labels of “Moe & Berg, 2019”\. What/);
 
   const { get, results } = await importFile(daemon, SPELLINGS, { ...MEANS, suffixes: 'experiments' });
   const [result, ...others] = await results();
@@ -60,11 +61,12 @@ test('labels with one first author and year are one question, which proposes a s
   assert.match(JSON.stringify(await get('/exports/manuscript.json')), /mouse/);
 });
 
-test('papers with other letters or coauthors are not asked about', async () => {
+test('papers with other letters, coauthors or registry numbers are not asked about', async () => {
   const labels = ['Lund 2018a', 'Lund 2018b', 'Moe & Berg 2019', 'Moe and Dahl 2019', 'Moe 2019'];
+  labels.push('EUCTR2019-001234-11', 'EUCTR2019-005678-22');
   const file = `Study,m1i,sd1i,n1i,m2i,sd2i,n2i\n${labels.map((label, at) => `${label},1${at},2,8,9,2,1${at}\n`).join('')}`;
   const { questions, analyses } = await previewOf(daemon, file, { answers: answerList(MEANS) });
-  assert.deepEqual([questions.some(({ id }) => id === 'suffixes'), analyses[0]!.studyCount], [false, 5]);
+  assert.deepEqual([questions.some(({ id }) => id === 'suffixes'), analyses[0]!.studyCount], [false, 7]);
 });
 
 const TASKS = contentOf('task-pairs-the-arms.csv').toString();

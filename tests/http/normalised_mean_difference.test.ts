@@ -85,6 +85,19 @@ test('a deficit near 0 is a finding, and no deficit gives no row', async () => {
   assert.ok((await causes(review)).includes('smallDeficit'));
 });
 
+test('an arm with two shams gives no row, and neither sham is a treatment', async () => {
+  const study = () => {
+    const tree = cohorts({ Drug: [25, 4, 8], Vehicle: [40, 3, 12], Sham: [4, 1, 6], Naive: [2, 1, 6] })();
+    const [drug, , , naive] = (tree['arm'] as { instances: { $id: string; sham: string[] }[] }).instances;
+    drug!.sham.push(naive!.$id);
+    return tree;
+  };
+  const { review, result } = await analysed([study]);
+  assert.deepEqual(result.rows, []);
+  assert.match(result.studies[0]!.explanation!, /Its arms name different shams/);
+  assert.deepEqual(cells(await exported(review, 'effects.csv'), 'control').flat(), ['Vehicle']);
+});
+
 test('a sham is neither a treatment nor a control, even if it is marked or named as one', async () => {
   const marked = cohorts({ Drug: [25, 4, 8], Vehicle: [40, 3, 12], Sham: [4, 1, 6] }, {}, ['Vehicle', 'Sham']);
   const review = await animalReview(daemon, [marked, TWO_DOSES]);

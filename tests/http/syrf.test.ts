@@ -3,11 +3,13 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { External, idle } from './support/adoption.js';
+import { pooled, redefine } from './support/analyses.js';
 import { fileOf } from './support/bulk.js';
 import { Caller, type Schemas } from './support/caller.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { testData } from './support/data.js';
+import { approve } from './support/gold.js';
 import { answerList } from './support/recipes.js';
 import { Review } from './support/review.js';
 import { importFile } from './support/revman.js';
@@ -33,6 +35,12 @@ const effectsOf = ({ rows }: Schemas['AnalysisResult']) =>
   rows.map(({ estimate }) => Number(estimate).toFixed(4)).sort();
 const firstPlot = async (text: string, answers = {}) => (await (await importFile(daemon, text, answers)).results())[0]!;
 const comparatorsOf = ({ rows }: Schemas['AnalysisResult']) => rows.map(({ comparator }) => Number(comparator!.mean));
+
+async function optionsOf({ review, get }: Awaited<ReturnType<typeof importFile>>, question: string) {
+  const { publishedVersionId } = await get(`/forms/${review.form}`);
+  const { questions }: Schemas['FormVersionView'] = await get(`/forms/${review.form}/versions/${publishedVersionId}`);
+  return questions.find(({ label }) => label === question)!.options!.map(({ id, label }) => `${id} ${label}`);
+}
 
 const LUND = paper('Lund');
 const pair = (study: Row, controlMean: number): Row[] => [
@@ -111,6 +119,81 @@ test('the last time with a treated cohort and its control is proposed, and 0 is 
   );
 });
 
+test('each comparison has its own last time', async () => {
+  const [sham, control, low, high] = twoDoses(LUND) as [Row, Row, Row, Row];
+  const healthy = { ...LUND, ...cohort(['(Sham)'], ['Low']), ...measured(5, 1, 6) };
+  const at = (day: number, ...rows: Row[]) =>
+    rows.map((row) => ({ ...row, TimeInMinute: day, OutcomeAverage: Number(row['OutcomeAverage']) + day }));
+  const comparators = async (...rows: Row[]) =>
+    (await (await importFile(daemon, syrfFile(rows), { times: 'last' })).results()).map((result) =>
+      comparatorsOf(result).sort(),
+    );
+  assert.deepEqual(await comparators(...at(7, sham, control, low, healthy), ...at(28, sham, healthy)), [
+    [47],
+    [11],
+    [32],
+  ]);
+  assert.deepEqual(await comparators(...at(7, sham, control, low), ...at(28, control, low)), [[68], [11]]);
+  assert.deepEqual(await comparators(...at(7, control, low, high), ...at(28, control, high)), [[47, 68]]);
+});
+
+test('a control with a co-treatment that the treated cohort lacks is asked about', async () => {
+  const file = syrfFile([
+    { ...LUND, ...cohort(['Stroke'], ['(Saline)', '(Cocaine)']), ...measured(40, 3, 12) },
+    { ...LUND, ...cohort(['Stroke'], ['Drug', '(Cocaine)']), ...measured(25, 4, 8) },
+    { ...LUND, ...cohort(['Stroke'], ['Drug']), ...measured(16, 3, 8) },
+  ]);
+  assert.deepEqual(openIn(await preview(file)), ['controls']);
+  assert.deepEqual(effectsOf(await firstPlot(file, { controls: 'unpaired' })), ['-1.3350']);
+});
+
+test('a study whose reviewers cannot be told apart is refused, unless SyRF has reconciled it', async () => {
+  const anonymous = { InvestigatorId: '', InvestigatorName: '', DateTimeDataEntered: '' };
+  const partly = syrfFile([...pair(paper('Berg', 2), 40), ...pair({ ...LUND, ...anonymous }, 40)]);
+  assert.match((await send('', partly)).json.detail, /row 4 has rows without an InvestigatorId/);
+  const headings = headingsWithout(/Investigator|DateTime/);
+  assert.match((await send('', syrfFile(pair(LUND, 40), headings))).json.detail, /without an InvestigatorId/);
+  const reconciled = syrfFile(pair({ ...LUND, Reconciled: 'True' }, 40), headings);
+  assert.deepEqual(comparatorsOf(await firstPlot(reconciled)), [40]);
+});
+
+test('NA, NE and NR are names in SyRF’s labels', async () => {
+  const none = { IsTreatmentControl: 'NA', 'TreatmentId(s)': 'NA', 'TreatmentLabel(s)': 'NA' };
+  const rows = ['NA', 'NE'].flatMap((OutcomeLabel) =>
+    ['NR', 'NR', 'Drug'].flatMap((treatment, at) => {
+      const study = { ...paper('Lund', at + 1), OutcomeId: `id of ${OutcomeLabel}`, OutcomeLabel };
+      return [
+        { ...study, ...cohort(['Stroke'], []), ...none, ...measured(40, 3, 12) },
+        { ...study, ...cohort(['Stroke'], [treatment]), ...measured(25 + at, 4, 8) },
+      ];
+    }),
+  );
+  const imported = await importFile(daemon, syrfFile(rows));
+  const names = (await imported.results()).map(({ analysis }) => analysis.definition!.name);
+  assert.deepEqual(names, ['NA', 'NE']);
+  assert.deepEqual(await optionsOf(imported, 'Treatment'), ['option1 NR', 'option2 Drug', 'option3 Other']);
+});
+
+test('the preview names the extraction that is taken, and a cohort whose control lacks an outcome', async () => {
+  const rows = [
+    ...pair({ ...LUND, InvestigatorId: 'bo', InvestigatorName: 'Bo' }, 45),
+    ...pair(LUND, 40),
+    pair({ ...LUND, OutcomeId: 'maze', OutcomeLabel: 'Maze' }, 40)[1]!,
+  ];
+  const reasons = reasonsIn(await preview(syrfFile(rows), { extraction: 'by:Ada' }));
+  assert.match(reasons, /Of its 2 extractions, only the one with row 4 is taken, by Ada\./);
+  assert.match(reasons, /“Stroke \+ Drug” is imported but not compared in “Maze”, because its control/);
+  assert.doesNotMatch(reasons, /not compared in “Infarct/);
+});
+
+test('one cohort’s two tests are a finding among independent rows', async () => {
+  const rows = ['first', 'second'].flatMap((OutcomeId, at) => pair({ ...LUND, OutcomeId }, 40 + at));
+  const { review, get, results } = await importFile(daemon, syrfFile(rows));
+  const { id } = (await results())[0]!.analysis;
+  await redefine(review, id, { rowCorrelation: undefined, threeLevel: true, resultsApart: true });
+  assert.match(JSON.stringify(await get('/checks')), /measuredAgain/);
+});
+
 test('a cohort whose control is unclear is compared with nothing until a person picks one', async () => {
   const file = syrfFile([
     ...pair(LUND, 40),
@@ -127,7 +210,10 @@ test('a cohort whose control is unclear is compared with nothing until a person 
 });
 
 test('a control in another experiment counts only if a person picks it', async () => {
-  const file = syrfFile(pair(LUND, 40).map((row, at) => ({ ...row, ExperimentId: `experiment ${at}` })));
+  const file = syrfFile([
+    pair({ ...LUND, OutcomeId: 'maze', OutcomeLabel: 'Maze' }, 9)[0]!,
+    ...pair(LUND, 40).map((row, at) => ({ ...row, ExperimentId: `experiment ${at}` })),
+  ]);
   assert.deepEqual((await preview(file)).analyses, []);
   const chosen = await firstPlot(file, { controls: 'choose', 'control:Stroke + Drug': 'Stroke + Saline' });
   assert.deepEqual(effectsOf(chosen), ['-1.3350']);
@@ -176,20 +262,28 @@ test('an export that is cut off, empty or without a column is refused with its c
   );
 });
 
-test('the preview says when the outcomes would need more analyses than a project holds', async () => {
+test('beyond the analyses that a project holds, the main ones are kept, and the preview says so', async () => {
   const labels = Array.from({ length: 101 }, (_, at) => `Protein ${at}`);
   const report = await preview(
     syrfFile(labels.flatMap((label) => twoDoses({ ...LUND, OutcomeId: label, OutcomeLabel: label }))),
   );
   assert.equal(report.analyses.length, 200);
+  assert.equal(report.analyses.filter(({ name }) => labels.includes(name)).length, 101);
   assert.match(reasonsIn(report), /A project holds 200/);
 });
 
-test('before an upgrade is activated, no arm names a sham', async (t) => {
+test('before an upgrade is activated, no arm names a sham and no option says “not stated”', async (t) => {
   const held = await Daemon.start({ activation: 'hold' });
   t.after(() => held.done());
   const results = await (await importFile(held, syrfFile(twoDoses(LUND)))).results();
   assert.deepEqual(results.map(effectsOf), [['-1.3350', '-2.3706']]);
+
+  const sexes = ['Male', 'Male', 'NR'].flatMap((sex, at) => twoDoses({ ...paper('Lund', at), 'Sex of animals?': sex }));
+  const imported = await importFile(held, syrfFile(sexes));
+  assert.deepEqual(await optionsOf(imported, 'Sex of animals?'), ['option1 Male', 'option2 Other']);
+  const file = { text: syrfFile(sexes), headers: { 'Content-Type': 'application/octet-stream' } };
+  const report = await body(imported.review.admin.ask('POST', '/v1/project-imports/preview', file));
+  assert.match(reasonsIn(report), /no arm can name its sham until/);
 });
 
 test('a later export is loaded into the review, as one member’s work', async () => {
@@ -204,6 +298,29 @@ test('a later export is loaded into the review, as one member’s work', async (
   assert.equal((await external.load(lines, ...given)).status, 'succeeded');
   assert.equal((await external.adopt()).completedSessions, 1);
   assert.equal((await get('/studies')).items.length, 2);
+});
+
+test('an unpaired cohort of a load joins no control', async () => {
+  const diabetic = { ...cohort(['Diabetes'], ['Drug']), ...measured(16, 3, 8) };
+  const known = [...pair(LUND, 40), { ...LUND, ...diabetic }];
+  const control = { ...LUND, ...cohort(['Diabetes'], ['(Saline)']), ...measured(41, 3, 12) };
+  const { review, results } = await importFile(daemon, syrfFile([...known, control]));
+  const { id } = (await results())[0]!.analysis;
+  const [berg, vik] = [paper('Berg', 2), paper('Vik', 3)];
+  const file = syrfFile([...pair(berg, 50), { ...berg, ...diabetic }, pair(vik, 60)[0]!, { ...vik, ...diabetic }]);
+  const external = await External.ofForm(review);
+  const given = [`reviewer=${review.admin.id}`, 'answer=controls=unpaired'];
+  await body(review.admin.finish(external.loadPath(...given, 'importMissing=true'), fileOf(file)));
+  assert.equal((await external.load([file], ...given)).status, 'succeeded');
+  assert.equal((await external.adopt()).completedSessions, 2);
+  await idle(review);
+  await approve(review);
+  const result = await pooled(review, id);
+  assert.deepEqual(comparatorsOf(result).sort(), [40, 41, 50]);
+  assert.deepEqual(
+    result.studies.map(({ reason }) => reason),
+    [undefined, undefined, 'oneSide'],
+  );
 });
 
 const SCREENED = 'StudyId,Title,Authors,Year,Doi,SystematicSearchId';

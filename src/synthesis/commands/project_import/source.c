@@ -10,6 +10,7 @@
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/domain/imported/questions.h"
 #include "evidenced/synthesis/domain/imported/scope.h"
+#include "evidenced/synthesis/domain/imported/spelling.h"
 #include "evidenced/synthesis/formats/input/imported_review.h"
 #include "evidenced/workflow/import_line.h"
 
@@ -70,10 +71,34 @@ struct evd_outcome evd_review_source_parse(struct evd_call *call) {
 }
 
 /* Until the activation, the last release shares the store, and it knows no shams. */
-static void forget_shams(struct evd_imported_review *review) {
+static void forget_shams(struct evd_imported_review *review, struct evd_arena *arena) {
+    bool had_shams = false;
     for (size_t at = 0; at < review->study_count; at++)
-        for (size_t i = 0; i < review->studies[at].arm_count; i++)
+        for (size_t i = 0; i < review->studies[at].arm_count; i++) {
+            had_shams |= review->studies[at].arms[i].has_sham;
             review->studies[at].arms[i].has_sham = false;
+        }
+    if (!had_shams) return;
+    struct evd_imported_omission *all = EVD_NEW_ARRAY(arena, struct evd_imported_omission, review->omission_count + 1);
+    all[0] = (struct evd_imported_omission){
+        .where = EVD_TEXT("The shams"),
+        .reason = EVD_TEXT("Their results are imported, but no arm can name its sham until the server’s upgrade is "
+                           "activated. Import the file after that for the effect of the model and for normalised mean "
+                           "differences.")};
+    for (size_t i = 0; i < review->omission_count; i++)
+        all[i + 1] = review->omissions[i];
+    review->omissions = all;
+    review->omission_count++;
+}
+
+/* The last release would take "NR" for a subgroup or a moderator's level. */
+static void empty_unstated_values(const struct evd_imported_review *review) {
+    for (size_t at = 0; at < review->study_count; at++)
+        for (size_t owner = 0; owner < evd_imported_owner_count(&review->studies[at]); owner++) {
+            const struct evd_imported_values values = evd_imported_values_of(&review->studies[at], owner);
+            for (size_t i = 0; i < values.count; i++)
+                if (evd_imported_value_is_unstated(review, &values.items[i])) values.items[i].text = EVD_TEXT("");
+        }
 }
 
 static struct evd_outcome read_review(struct evd_call *call, const struct evd_review_source *source,
@@ -105,7 +130,10 @@ static struct evd_outcome read_review(struct evd_call *call, const struct evd_re
                                                          : evd_result_sheets_read(&file, arena, ret_review, &refusal);
     if (!is_read && refusal.code == EVD_ERROR_INVALID_UTF8) return evd_file_refusal(call, &refusal);
     if (!is_read) return evd_table_refusal_malformed(&refusal, call->arena);
-    if (evd_call_level(call) < EVD_LEVEL_SAFE_DEFAULTS) forget_shams(ret_review);
+    if (evd_call_level(call) < EVD_LEVEL_SAFE_DEFAULTS) {
+        forget_shams(ret_review, arena);
+        empty_unstated_values(ret_review);
+    }
     evd_imported_scope_ask(ret_review, file.choices, file.choice_count, arena);
     return evd_ok();
 }

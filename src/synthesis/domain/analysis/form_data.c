@@ -108,6 +108,18 @@ static const struct evd_study_arm *referenced_arm(const struct copying *copying,
     return arm_of(copying, evd_elements_find(copying->elements, value->texts.items[0]));
 }
 
+static void copy_shams(const struct copying *copying, const struct evd_element *element, struct evd_study_arm *arm) {
+    const struct evd_texts ids = evd_element_sham_ids(element);
+    size_t count = 0;
+    for (size_t i = 0; i < ids.count; i++) {
+        struct evd_study_arm *sham = arm_of(copying, evd_element_sham(copying->elements, element, ids.items[i]));
+        if (sham == NULL) continue;
+        sham->is_sham = true;
+        arm->sham = ++count == 1 ? sham : NULL;
+    }
+    arm->has_several_shams = count > 1;
+}
+
 static void copy_arms(struct copying *copying) {
     const struct evd_elements *elements = copying->elements;
     struct evd_study_data *study = copying->study;
@@ -131,9 +143,7 @@ static void copy_arms(struct copying *copying) {
             arm->is_control = value->boolean;
         if (evd_element_measured(element, EVD_MEASURE_CONTROL, EVD_ANSWER_TEXTS, &value) == 1)
             arm->control = referenced_arm(copying, value);
-        struct evd_study_arm *sham = arm_of(copying, evd_element_sham(elements, element));
-        if (sham != NULL) sham->is_sham = true;
-        arm->sham = sham;
+        copy_shams(copying, element, arm);
     }
 }
 

@@ -417,6 +417,27 @@ struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_pla
     return view;
 }
 
+struct evd_analysis_proposals evd_analyses_propose_among(const struct evd_analysis_plan *plan,
+                                                         const struct evd_review_data *data,
+                                                         const struct evd_compared_names *wanted, size_t count,
+                                                         struct evd_arena *arena, bool *ret_has_more) {
+    struct evd_analysis_proposals view = names_of(plan, data, arena);
+    const struct survey survey = survey_of(plan, data, &view, arena);
+    size_t found = 0;
+    for (size_t at = 0; at < count; at++)
+        for (size_t i = 0; i < survey.comparisons.count; i++) {
+            struct evd_name_count *each = survey.comparisons.items[i];
+            const struct group *group = each->extra;
+            if (each->study_count > 0 &&
+                evd_intervention_has_name(view.sorting, group->intervention, wanted[at].intervention) &&
+                evd_intervention_has_name(view.sorting, group->comparator, wanted[at].comparator) &&
+                ++found <= EVD_LIMIT_ANALYSES)
+                view.proposals.items[view.proposals.count++] = proposal_of(each, data, &survey);
+        }
+    *ret_has_more = found > EVD_LIMIT_ANALYSES;
+    return view;
+}
+
 /* The protocol's analyses. */
 
 /* A window cannot place "End of treatment". Such a time is listed, unless one of its studies has another follow-up. */

@@ -70,10 +70,10 @@ static bool share_control_result(const struct evd_candidate *a, const struct evd
     return false;
 }
 
-/* Nothing but the outcome, time or scale tells them apart, so the same participants were measured again. */
+/* No arm, subgroup or experiment tells them apart. An effect's number or description may only name another test. */
 static bool is_measured_again(const struct evd_candidate *a, const struct evd_candidate *b) {
-    return a != b && a->dose == b->dose && evd_uuid_equal(a->first->variant, b->first->variant) &&
-           evd_terms_equal(a->first->subgroup.term, b->first->subgroup.term) && evd_candidates_overlap(a, b);
+    return a != b && a->dose == b->dose && evd_terms_equal(a->first->subgroup.term, b->first->subgroup.term) &&
+           evd_candidates_overlap(a, b);
 }
 
 static void part_row(struct evd_candidate *candidate, const struct evd_study_parts *parts, bool *is_repeated) {
@@ -95,7 +95,7 @@ void evd_study_parts_make_independent(const struct evd_study_parts *parts, const
     if (is_repeated)
         evd_analysis_study_warn(
             view, "measuredAgain", evd_uuid_nil(), "Its rows are pooled as independent,",
-            evd_analysis_words(rules, "but one group has several outcomes or times. If they are the same {subjects}, "
+            evd_analysis_words(rules, "but one group has several results. If they are the same {subjects}, "
                                       "choose correlated rows"),
             rules->arena);
 }

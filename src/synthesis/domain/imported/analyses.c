@@ -496,7 +496,7 @@ void evd_imported_analyses_plan(struct evd_imported_project *project, const stru
     project->analyses = EVD_NEW_ARRAY(arena, struct evd_planned_analysis, EVD_LIMIT_ANALYSES);
     evd_imported_doubts_plan(review, project->form, arena, &project->plan);
     if (review->analysis_count == 0) {
-        proposals = evd_analyses_propose(&project->plan, data, arena);
+        proposals = evd_imported_propose(project, data, arena);
         project->plan.sorting = proposals.sorting;
         evd_imported_convert_counts(review, &proposals, arena);
         for (size_t i = 0; i < proposals.proposals.count; i++) {
@@ -506,7 +506,7 @@ void evd_imported_analyses_plan(struct evd_imported_project *project, const stru
         }
         name_comparisons(&proposals, arena);
         order_as_in_file(review, &proposals);
-        if (review->comparison_count > 0) evd_imported_keep_comparisons(project, &proposals, arena);
+        if (review->comparison_count > 0) evd_imported_order_comparisons(review, &proposals, arena);
     }
     if (review->analysis_count == 0) list_unanalysed(project, proposals.proposals.count > 0, arena);
     project->plan.sorting->version = 1;

@@ -355,7 +355,7 @@ static void add_values(struct entry *entry, const struct place *place, size_t ow
             question == NULL ? NULL : enclosing(place, evd_question_within(mapping->definition, question));
         if (!has_text(value->text) || (asked != NULL && put_text(entry, asked, question, value->text, EVD_TEXT(""))))
             continue;
-        if (!evd_imported_spelling_is_unstated(value->text)) /* an empty answer says that too */
+        if (!evd_imported_value_is_unstated(mapping->review, value)) /* an empty answer says that too */
             omit_value(entry, NULL, mapping->review->characteristics[value->characteristic].label, value->text);
     }
 }

@@ -65,7 +65,7 @@ static size_t distance(const struct evd_cohort *own, const struct evd_cohort *ot
         return TREATMENT_WEIGHT * count_differing(own->treatments, ANY, other->treatments) + models;
     if (count_differing(own->models, ACTIVE, other->models) > 0) return UNFIT;
     if (count_lacking(own->treatments, CONTROL, other->treatments) > 0) return UNFIT;
-    return TREATMENT_WEIGHT * count_lacking(its_co_treatments, ANY, own->treatments) + models;
+    return count_lacking(its_co_treatments, ANY, own->treatments) > 0 ? UNFIT : models;
 }
 
 static size_t count_differing_answers(const struct evd_cohort *a, const struct evd_cohort *b) {

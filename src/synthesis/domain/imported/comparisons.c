@@ -1,12 +1,9 @@
 /* A file whose design says which interventions are compared gets no proposal for any other pair. */
 #include "synthesis/domain/imported/parts.h"
 
-#include <assert.h>
+#include "evidenced/synthesis/domain/analysis/proposals.h"
 
-static bool is_named(const struct evd_arm_sorting *sorting, struct evd_text id, struct evd_text name) {
-    const struct evd_intervention *found = evd_intervention_find(sorting, id);
-    return found != NULL && evd_text_equal(found->name, name);
-}
+#include <assert.h>
 
 /*
  * Where results run both ways, a proposal's sign follows its most frequent scale, and breaks ties by ids. So a preview
@@ -25,15 +22,28 @@ static void settle_direction(const struct evd_imported_review *review, struct ev
         definition->better = evd_name_of((int)better);
 }
 
-void evd_imported_keep_comparisons(struct evd_imported_project *project, struct evd_analysis_proposals *proposals,
-                                   struct evd_arena *arena) {
+struct evd_analysis_proposals evd_imported_propose(struct evd_imported_project *project,
+                                                   const struct evd_review_data *data, struct evd_arena *arena) {
     const struct evd_imported_review *review = project->review;
-    const size_t count = proposals->proposals.count;
+    const size_t count = review->comparison_count;
+    if (count == 0) return evd_analyses_propose(&project->plan, data, arena);
+    struct evd_compared_names *wanted = EVD_NEW_ARRAY(arena, struct evd_compared_names, count);
+    bool has_more = false;
+    for (size_t i = 0; i < count; i++)
+        wanted[i] = (struct evd_compared_names){review->comparisons[i].intervention, review->comparisons[i].comparator};
+    const struct evd_analysis_proposals proposals =
+        evd_analyses_propose_among(&project->plan, data, wanted, count, arena, &has_more);
     const struct evd_imported_omission limit = {
         .where = EVD_TEXT("The analyses"),
-        .reason = EVD_TEXT("A project holds 200, so some outcomes with the fewest studies have none. Their results are "
-                           "imported. Group the outcomes to pool them.")};
-    if (count == EVD_LIMIT_ANALYSES) evd_imported_project_omit(project, limit, arena);
+        .reason = EVD_TEXT("A project holds 200, so some are left out. Main analyses are kept first, and of those the "
+                           "ones with most studies. All results are imported. Group the outcomes to pool them.")};
+    if (has_more) evd_imported_project_omit(project, limit, arena);
+    return proposals;
+}
+
+void evd_imported_order_comparisons(const struct evd_imported_review *review, struct evd_analysis_proposals *proposals,
+                                    struct evd_arena *arena) {
+    const size_t count = proposals->proposals.count;
     struct evd_analysis_proposal *kept = EVD_NEW_ARRAY(arena, struct evd_analysis_proposal, count);
     size_t kept_count = 0;
     for (size_t at = 0; at < review->comparison_count; at++) {
@@ -41,8 +51,8 @@ void evd_imported_keep_comparisons(struct evd_imported_project *project, struct 
         const bool is_first = kept_count == 0;
         for (size_t i = 0; i < count; i++) {
             struct evd_analysis_definition *definition = proposals->proposals.items[i].definition;
-            if (!is_named(proposals->sorting, definition->intervention, comparison->intervention) ||
-                !is_named(proposals->sorting, definition->comparator, comparison->comparator))
+            if (!evd_intervention_has_name(proposals->sorting, definition->intervention, comparison->intervention) ||
+                !evd_intervention_has_name(proposals->sorting, definition->comparator, comparison->comparator))
                 continue;
             assert(kept_count < count);
             definition->name = evd_text_cut(

@@ -50,7 +50,7 @@ static void add_choice(struct draft *draft, struct column *column, struct evd_uu
     if (column->options == NULL)
         column->options = EVD_NEW_ARRAY(draft->arena, struct evd_question_option, EVD_LIMIT_OPTIONS);
     evd_uuid_map_put(seen, key, column);
-    const char *stem = evd_imported_spelling_is_unstated(term.name) ? EVD_UNSTATED_OPTION : "option";
+    const char *stem = evd_imported_value_is_unstated(draft->review, value) ? EVD_UNSTATED_OPTION : "option";
     column->options[column->option_count] = (struct evd_question_option){
         .id = evd_text_print(draft->arena, "%s%zu", stem, column->option_count + 1), .label = term.name};
     column->option_count++;

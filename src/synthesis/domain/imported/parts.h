@@ -40,10 +40,13 @@ void evd_imported_roles_finish(const struct evd_imported_roles *roles, struct ev
 void evd_imported_convert_counts(const struct evd_imported_review *review, struct evd_analysis_proposals *proposals,
                                  struct evd_arena *arena);
 
-/** Keeps the proposals of the review's `comparisons`, in their order, and names them. The first that has any is main.
- */
-void evd_imported_keep_comparisons(struct evd_imported_project *project, struct evd_analysis_proposals *proposals,
-                                   struct evd_arena *arena);
+/** The proposals under the project's plan: only those of the review's `comparisons`, if it has any. */
+struct evd_analysis_proposals evd_imported_propose(struct evd_imported_project *project,
+                                                   const struct evd_review_data *data, struct evd_arena *arena);
+
+/** Puts the proposals in the order of the review's `comparisons`, and names them. The first that has any is main. */
+void evd_imported_order_comparisons(const struct evd_imported_review *review, struct evd_analysis_proposals *proposals,
+                                    struct evd_arena *arena);
 
 /** Makes it an analysis of calculated changes, if a person chose that for its outcome. */
 void evd_imported_convert_changes(const struct evd_imported_review *review, struct evd_analysis_definition *definition,

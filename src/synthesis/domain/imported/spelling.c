@@ -3,6 +3,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/fold.h"
+#include "evidenced/synthesis/domain/imported/review.h"
 #include "synthesis/domain/results/vocabulary.h"
 
 #include <assert.h>
@@ -119,4 +120,8 @@ bool evd_imported_spelling_equal(struct evd_text a, struct evd_text b, struct ev
 bool evd_imported_spelling_is_unstated(struct evd_text text) {
     return evd_word_is_among(evd_text_trim(text), "NR|N/R|N.R.|N/A|N.A.|missing|not reported|not available|"
                                                   "not applicable|not stated|no data|");
+}
+
+bool evd_imported_value_is_unstated(const struct evd_imported_review *review, const struct evd_imported_value *value) {
+    return !review->characteristics[value->characteristic].has_names && evd_imported_spelling_is_unstated(value->text);
 }

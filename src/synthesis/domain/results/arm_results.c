@@ -62,11 +62,15 @@ bool evd_element_is_control(const struct evd_element *arm) {
     return evd_element_measured(arm, EVD_MEASURE_CONTROL, EVD_ANSWER_BOOLEAN, &value) == 1 && value->boolean;
 }
 
-const struct evd_element *evd_element_sham(const struct evd_elements *elements, const struct evd_element *arm) {
+struct evd_texts evd_element_sham_ids(const struct evd_element *arm) {
     const struct evd_answer_value *value = NULL;
-    if (evd_element_measured(arm, EVD_MEASURE_SHAM, EVD_ANSWER_TEXTS, &value) != 1 || value->texts.count != 1)
-        return NULL;
-    const struct evd_element *named = evd_elements_find(elements, value->texts.items[0]);
+    if (evd_element_measured(arm, EVD_MEASURE_SHAM, EVD_ANSWER_TEXTS, &value) == 0) return (struct evd_texts){0};
+    return (struct evd_texts){value->texts.items, value->texts.count};
+}
+
+const struct evd_element *evd_element_sham(const struct evd_elements *elements, const struct evd_element *arm,
+                                           struct evd_text id) {
+    const struct evd_element *named = evd_elements_find(elements, id);
     return named != NULL && named != arm && evd_element_is_arm(named) ? named : NULL;
 }
 

@@ -31,7 +31,11 @@ bool evd_element_asks_if_control(const struct evd_effect_form *form, const struc
 size_t evd_element_measured(const struct evd_element *element, enum evd_measure measure, enum evd_answer_kind kind,
                             const struct evd_answer_value **ret_value);
 
-/** The one other arm that it names as its sham, or NULL. */
-const struct evd_element *evd_element_sham(const struct evd_elements *elements, const struct evd_element *arm);
+/** The ids that it names as its sham. A reference may have several. */
+struct evd_texts evd_element_sham_ids(const struct evd_element *arm);
+
+/** The other arm with one of these ids, or NULL. */
+const struct evd_element *evd_element_sham(const struct evd_elements *elements, const struct evd_element *arm,
+                                           struct evd_text id);
 
 #endif

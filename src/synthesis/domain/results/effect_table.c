@@ -66,8 +66,11 @@ static enum evd_omission_reason find_control(const struct pairing *pairing, cons
 static void find_roles(const struct pairing *pairing, struct evd_arena *arena) {
     const struct evd_element *first = pairing->elements->items, *end = first + pairing->elements->count;
     for (const struct evd_element *arm = first; arm < end; arm++) {
-        const struct evd_element *sham = evd_element_sham(pairing->elements, arm);
-        if (sham != NULL) role_of(pairing, sham)->is_sham = true;
+        const struct evd_texts shams = evd_element_sham_ids(arm);
+        for (size_t at = 0; at < shams.count; at++) {
+            const struct evd_element *sham = evd_element_sham(pairing->elements, arm, shams.items[at]);
+            if (sham != NULL) role_of(pairing, sham)->is_sham = true;
+        }
     }
     for (const struct evd_element *arm = first; arm < end; arm++) {
         if (!evd_element_is_arm(arm)) continue;

@@ -18,7 +18,7 @@ static bool find_sham(const struct evd_candidate *candidate, const struct evd_st
     const struct evd_study_arm *sham = NULL;
     for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next) {
         const struct evd_study_arm *named = each->result->arm->sham;
-        if (named != NULL && sham != NULL && named != sham) return false;
+        if (each->result->arm->has_several_shams || (named != NULL && sham != NULL && named != sham)) return false;
         if (named != NULL) sham = named;
     }
     *ret_sham = sham;

@@ -46,7 +46,8 @@ static const struct evd_study_arm *named_comparator(const struct evd_placements 
 
 /*
  * One list of arms holds several experiments if they name different controls. A control and the arms that name it are
- * a stratum. A treatment that names no control joins the only stratum. A control that nobody names does not.
+ * a stratum. A treatment that names no control joins the only stratum. A control that nobody names does not,
+ * and a treatment that names itself has no control.
  */
 static void place_arms(const struct evd_placements *placed) {
     const struct evd_study_arm *arms = placed->study->arms;
@@ -78,7 +79,8 @@ static void place_arms(const struct evd_placements *placed) {
         }
         of[i].is_unlinked = of[i].stratum == NULL;
         bool joins = of[i].is_unlinked && !arms[i].is_control && !has_strata;
-        of[i].is_apart = match != NULL && !of[i].is_matched && !joins;
+        bool has_no_control = arms[i].control == &arms[i] && !arms[i].is_control && of[i].side == EVD_SIDE_INTERVENTION;
+        of[i].is_apart = (match != NULL || has_no_control) && !of[i].is_matched && !joins;
         if (!has_strata) of[i].stratum = NULL;
     }
 }

@@ -5,8 +5,6 @@
 
 #include <assert.h>
 
-enum { MOST_COHORTS = 500 }; /* of a study */
-
 /* How one cohort stands to another. */
 enum relation {
     UNRELATED,
@@ -61,7 +59,7 @@ static void name_arms(const struct pairing *pairing) {
     struct evd_sheet_names copies = {evd_uuid_map_of(reader->arena, pairing->rows.count)};
     for (size_t at = 0; at < pairing->rows.count; at++) {
         const struct evd_syrf_row *row = pairing->rows.items[at].items[0];
-        struct evd_text label = evd_sheet_name(reader, evd_syrf_cell(pairing->syrf, row, EVD_SYRF_COHORT_LABEL));
+        struct evd_text label = evd_syrf_label(pairing->syrf, row, EVD_SYRF_COHORT_LABEL);
         if (label.size_bytes == 0) label = EVD_TEXT("Cohort");
         size_t *last = evd_sheet_position(reader, &copies, &label, 1), *taken = last;
         struct evd_text name = label;
@@ -87,7 +85,7 @@ static void relate_in_experiment(const struct pairing *pairing, struct evd_syrf_
     if (!evd_sheet_has_room(&syrf->reader, members.count - 1, EVD_EXPERIMENT_COHORTS, "cohorts in an experiment"))
         return;
     struct evd_cohort cohorts[EVD_EXPERIMENT_COHORTS];
-    size_t places[MOST_COHORTS] = {0}, count = 0;
+    size_t places[EVD_SYRF_COHORTS] = {0}, count = 0;
     for (size_t i = 0; i < members.count; i++) {
         const size_t arm = members.items[i].items[0]->arm;
         if (pairing->is_unclear[arm]) continue;
@@ -109,7 +107,7 @@ static void relate_in_experiment(const struct pairing *pairing, struct evd_syrf_
 static void relate_across_experiments(const struct pairing *pairing, struct evd_syrf_rows rows) {
     const size_t count = pairing->rows.count;
     const struct evd_syrf_groups points = EVD_SYRF_GROUP(pairing->syrf, rows, EVD_SYRF_OUTCOME, EVD_SYRF_TIME);
-    bool is_related[MOST_COHORTS] = {false};
+    bool is_related[EVD_SYRF_COHORTS] = {false};
     for (size_t pair = 0; pair < count * count; pair++)
         is_related[pair / count] |= pairing->relations[pair] != UNRELATED;
     for (size_t at = 0; at < points.count; at++) {
@@ -123,11 +121,24 @@ static void relate_across_experiments(const struct pairing *pairing, struct evd_
     }
 }
 
-/* A result is only compared within its experiment. */
+static size_t *position_of_point(struct evd_syrf *syrf, struct evd_sheet_names *index, const struct evd_syrf_row *row) {
+    const struct evd_text key[] = {evd_syrf_cell(syrf, row, EVD_SYRF_OUTCOME), row->time};
+    return evd_sheet_position(&syrf->reader, index, key, EVD_COUNT_OF(key));
+}
+
+/* A result is only compared within its experiment, so it moves to that of the control's with its outcome and time. */
 static void move_to_experiment_of(const struct pairing *pairing, size_t at, size_t control) {
-    const size_t column = pairing->syrf->columns[EVD_SYRF_EXPERIMENT];
-    for (size_t i = 0; i < pairing->rows.items[at].count; i++)
-        pairing->rows.items[at].items[i]->cells[column] = pairing->rows.items[control].items[0]->cells[column];
+    struct evd_syrf *syrf = pairing->syrf;
+    const size_t column = syrf->columns[EVD_SYRF_EXPERIMENT];
+    const struct evd_syrf_rows own = pairing->rows.items[at], others = pairing->rows.items[control];
+    struct evd_sheet_names index = {evd_uuid_map_of(syrf->reader.arena, own.count)};
+    for (size_t i = 0; i < own.count; i++)
+        *position_of_point(syrf, &index, own.items[i]) = i;
+    for (size_t i = 0; i < others.count; i++) {
+        size_t *match = position_of_point(syrf, &index, others.items[i]);
+        if (*match != EVD_IMPORTED_NONE) own.items[*match]->cells[column] = others.items[i]->cells[column];
+        *match = EVD_IMPORTED_NONE;
+    }
 }
 
 static struct evd_text id_of(const struct pairing *pairing, size_t at) {
@@ -233,7 +244,7 @@ static void link_arms(const struct pairing *pairing) {
 void evd_syrf_read_arms(struct evd_syrf *syrf, size_t study) {
     struct evd_sheet_reader *reader = &syrf->reader;
     const struct evd_syrf_groups rows = EVD_SYRF_GROUP(syrf, syrf->studies.items[study], EVD_SYRF_COHORT);
-    if (rows.count == 0 || !evd_sheet_has_room(reader, rows.count - 1, MOST_COHORTS, "cohorts in a study")) return;
+    if (rows.count == 0 || !evd_sheet_has_room(reader, rows.count - 1, EVD_SYRF_COHORTS, "cohorts in a study")) return;
     const struct pairing pairing = {.syrf = syrf,
                                     .study = &reader->review.studies[study],
                                     .rows = rows,

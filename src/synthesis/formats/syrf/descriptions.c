@@ -117,12 +117,15 @@ static void add_description(struct evd_syrf *syrf, struct evd_syrf_groups cohort
                                evd_text_print(reader->arena,
                                               "The form asks “" EVD_TEXT_FMT "” once, but its answers differ.",
                                               EVD_TEXT_ARG(evd_text_cut(label, SHOWN_BYTES))));
+    const bool has_names = column == syrf->columns[EVD_SYRF_OUTCOME_LABEL] ||
+                           column == syrf->columns[EVD_SYRF_MODEL_LABELS] ||
+                           column == syrf->columns[EVD_SYRF_TREATMENT_LABELS];
     enum evd_described describes = is_asked ? asked : broadest;
     if (describes < least) describes = least;
     syrf->descriptions[review->characteristic_count] =
         (struct evd_syrf_description){.column = column, .is_taken = form == NULL || (is_asked && asked >= least)};
     *EVD_SHEET_APPEND(reader, review->characteristics, review->characteristic_count) =
-        (struct evd_imported_characteristic){.label = label, .describes = describes};
+        (struct evd_imported_characteristic){.label = label, .describes = describes, .has_names = has_names};
 }
 
 void evd_syrf_find_descriptions(struct evd_syrf *syrf) {

@@ -218,6 +218,13 @@ static struct evd_text label_of(struct evd_syrf *syrf, const struct evd_study_ro
     return label;
 }
 
+static struct evd_text describe_choice(const struct evd_syrf *syrf, struct evd_syrf_rows taken, size_t count) {
+    const struct evd_text person = person_of(syrf, taken.items[0]);
+    return evd_text_print(
+        syrf->reader.arena, "Of its %zu extractions, only the one with row %lld is taken%s" EVD_TEXT_FMT ".", count,
+        (long long)taken.items[0]->number, person.size_bytes > 0 ? ", by " : "", EVD_TEXT_ARG(person));
+}
+
 static void add_study(const struct chooser *chooser, struct evd_syrf_groups extractions) {
     struct evd_syrf *syrf = chooser->syrf;
     struct evd_sheet_reader *reader = &syrf->reader;
@@ -231,6 +238,9 @@ static void add_study(const struct chooser *chooser, struct evd_syrf_groups extr
                 (struct evd_imported_omission){.where = label, .reason = EVD_TEXT("It has no reconciled extraction.")};
         return;
     }
+    if (extractions.count > 1)
+        *EVD_SHEET_APPEND(reader, syrf->choices, syrf->choice_count) =
+            (struct evd_imported_omission){.where = label, .reason = describe_choice(syrf, rows, extractions.count)};
     *EVD_SHEET_APPEND(reader, syrf->studies.items, syrf->studies.count) = rows;
     *EVD_SHEET_APPEND(reader, reader->review.studies, reader->review.study_count) =
         (struct evd_imported_study){.label = label,
@@ -259,19 +269,29 @@ static void keep_identified_rows(struct evd_syrf *syrf) {
     syrf->rows.count = kept;
 }
 
-/* A blinded export names nobody, but SyRF dates each extraction as a whole. */
-static enum evd_syrf_field field_of_reviewer(const struct evd_syrf *syrf) {
-    for (enum evd_syrf_field field = EVD_SYRF_INVESTIGATOR; field < EVD_SYRF_ENTERED; field++)
-        for (size_t i = 0; i < syrf->rows.count; i++)
-            if (evd_syrf_cell(syrf, syrf->rows.items[i], field).size_bytes > 0) return field;
-    return EVD_SYRF_ENTERED;
+static bool is_filled(const struct evd_syrf *syrf, struct evd_syrf_rows rows, enum evd_syrf_field field) {
+    for (size_t i = 0; i < rows.count; i++)
+        if (evd_syrf_cell(syrf, rows.items[i], field).size_bytes == 0 &&
+            !evd_syrf_is_true(evd_syrf_cell(syrf, rows.items[i], EVD_SYRF_RECONCILED)))
+            return false;
+    return true;
+}
+
+/* A blinded export names nobody, but SyRF dates each extraction as a whole. Check the source afterwards. */
+static struct evd_syrf_groups extractions_of(struct evd_syrf *syrf, struct evd_syrf_rows study) {
+    for (enum evd_syrf_field field = EVD_SYRF_INVESTIGATOR; field <= EVD_SYRF_ENTERED; field++)
+        if (is_filled(syrf, study, field)) return EVD_SYRF_GROUP(syrf, study, field, EVD_SYRF_RECONCILED);
+    evd_source_failf(syrf->reader.source, EVD_ERROR_UNUSABLE_COLUMN,
+                     "The study in row %lld has rows without an InvestigatorId, so two reviewers’ extractions would "
+                     "count its animals twice. Export it again with that column. Any code for each reviewer will do.",
+                     (long long)study.items[0]->number);
+    return (struct evd_syrf_groups){0};
 }
 
 void evd_syrf_choose_extractions(struct evd_syrf *syrf) {
     struct evd_sheet_reader *reader = &syrf->reader;
     keep_identified_rows(syrf);
     const struct evd_syrf_groups studies = EVD_SYRF_GROUP(syrf, syrf->rows, EVD_SYRF_STUDY);
-    const enum evd_syrf_field reviewer = field_of_reviewer(syrf);
     if (!evd_sheet_has_room(reader, studies.count, EVD_IMPORTED_STUDIES + 1, "studies")) return;
     struct chooser chooser = {.syrf = syrf,
                               .extractions = EVD_NEW_ARRAY(reader->arena, struct evd_syrf_groups, studies.count),
@@ -279,7 +299,8 @@ void evd_syrf_choose_extractions(struct evd_syrf *syrf) {
                               .mark = find_mark(syrf)};
     size_t others = 0;
     for (size_t i = 0; i < studies.count; i++) {
-        chooser.extractions[i] = EVD_SYRF_GROUP(syrf, studies.items[i], reviewer, EVD_SYRF_RECONCILED);
+        chooser.extractions[i] = extractions_of(syrf, studies.items[i]);
+        if (reader->source->failed) return;
         others += chooser.extractions[i].count - 1;
     }
     find_date_order(&chooser);

@@ -48,6 +48,20 @@ static void set_comparisons(struct evd_imported_review *review) {
     review->comparison_count = EVD_COUNT_OF(all);
 }
 
+/* A load cannot group its arms. An arm that names no control would join the study's only one, so it names itself. */
+static void keep_unpaired_apart(struct evd_imported_study *study) {
+    for (size_t i = 0; i < study->arm_count; i++)
+        if (equals(study->arms[i].intervention, EVD_SYRF_UNPAIRED)) study->arms[i].control = i;
+}
+
+/* After the rows that were left out, which these could crowd out of the list. */
+static void list_choices(struct evd_syrf *syrf) {
+    for (size_t i = 0; i < syrf->choice_count; i++) {
+        struct evd_imported_omission *omission = evd_sheet_add_omission(&syrf->reader);
+        if (omission != NULL) *omission = syrf->choices[i];
+    }
+}
+
 static void read_studies(struct evd_syrf *syrf) {
     struct evd_sheet_reader *reader = &syrf->reader;
     evd_syrf_ask_for_grouping(syrf);
@@ -67,6 +81,9 @@ static void read_studies(struct evd_syrf *syrf) {
     for (size_t at = 0; at < syrf->studies.count && !reader->source->failed; at++)
         evd_syrf_read_results(syrf, at);
     if (reader->source->failed) return;
+    for (size_t at = 0; at < syrf->studies.count && reader->file->form != NULL; at++)
+        keep_unpaired_apart(&reader->review.studies[at]);
+    list_choices(syrf);
     evd_sheet_find_question_kinds(reader);
     if (reader->file->needs_design) evd_sheet_ask_for_design(reader);
     set_comparisons(&reader->review);

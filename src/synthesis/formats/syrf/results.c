@@ -17,7 +17,7 @@ enum { SHOWN_BYTES = 40 };
 /* The review's outcome: by the grouping, or else by the label. */
 static struct evd_text outcome_name(const struct evd_syrf *syrf, const struct evd_syrf_row *row) {
     struct evd_text name = evd_sheet_name(&syrf->reader, row->cells[syrf->grouping]);
-    if (name.size_bytes == 0) name = evd_sheet_name(&syrf->reader, evd_syrf_cell(syrf, row, EVD_SYRF_OUTCOME_LABEL));
+    if (name.size_bytes == 0) name = evd_syrf_label(syrf, row, EVD_SYRF_OUTCOME_LABEL);
     return name.size_bytes > 0 ? name : EVD_TEXT("Unnamed outcome");
 }
 
@@ -106,7 +106,7 @@ static bool has_several_times(struct evd_syrf_rows series) {
 }
 
 void evd_syrf_ask_about_times(struct evd_syrf *syrf) {
-    static struct evd_imported_option options[] = {OPTION("last", "The last of each outcome and experiment"),
+    static struct evd_imported_option options[] = {OPTION("last", "The last that each cohort shares with its control"),
                                                    OPTION("all", "All, as correlated results")};
     struct evd_imported_question question = {.id = EVD_TEXT("times"), DOUBT(options, 0), .proposal = options[0].value};
     question.is_doubt = false;
@@ -133,28 +133,6 @@ static struct evd_text time_name(struct evd_syrf *syrf, struct evd_text time) {
         return evd_text_print(syrf->reader.arena, "SyRF time " EVD_TEXT_FMT, EVD_TEXT_ARG(time));
     return evd_text_print(syrf->reader.arena, EVD_TEXT_FMT " " EVD_TEXT_FMT, EVD_TEXT_ARG(time),
                           EVD_TEXT_ARG(head(unit, unit.size_bytes - equals(time, "1"))));
-}
-
-static bool has_treated_with_control(const struct evd_imported_study *study, struct evd_syrf_rows point) {
-    for (size_t i = 0; i < point.count; i++)
-        for (size_t other = 0; other < point.count; other++)
-            if (study->arms[point.items[i]->arm].control == point.items[other]->arm) return true;
-    return false;
-}
-
-/* The last at which a treated cohort and its control were both measured, or else the last of all. */
-static struct evd_text last_time(struct evd_syrf *syrf, const struct evd_imported_study *study,
-                                 struct evd_syrf_rows series) {
-    const struct evd_syrf_groups points = EVD_SYRF_GROUP(syrf, series, EVD_SYRF_TIME);
-    struct evd_text last = series.items[0]->time;
-    bool is_compared = false;
-    for (size_t i = 0; i < points.count; i++) {
-        const struct evd_text time = points.items[i].items[0]->time;
-        const bool compares = has_treated_with_control(study, points.items[i]);
-        if (compares == is_compared ? evd_sheet_double(time) > evd_sheet_double(last) : compares) last = time;
-        is_compared |= compares;
-    }
-    return last;
 }
 
 /* Results. */
@@ -252,14 +230,18 @@ void evd_syrf_read_results(struct evd_syrf *syrf, size_t at) {
     study->results = EVD_NEW_ARRAY(reader->arena, struct evd_imported_result, syrf->studies.items[at].count);
     for (size_t each = 0; each < series.count && !reader->source->failed; each++) {
         const struct evd_syrf_rows rows = series.items[each];
-        const struct evd_text last = last_time(syrf, study, rows);
-        const size_t effect = ++tallies[each]->numbered;
+        const size_t last_count = evd_syrf_mark_last_times(syrf, study, rows),
+                     effect_count = syrf->takes_all_times ? 1 : last_count, first = tallies[each]->numbered + 1;
+        const bool is_numbered = tallies[each]->series_count > 1 || effect_count > 1;
+        tallies[each]->numbered += effect_count;
         for (size_t i = 0; i < rows.count; i++) {
             struct evd_imported_result result = result_of(syrf, rows.items[i]);
-            const bool is_last = !syrf->takes_all_times && evd_text_equal(rows.items[i]->time, last);
+            const bool is_last = !syrf->takes_all_times && rows.items[i]->last_time > 0;
+            const size_t effect = is_last ? first + rows.items[i]->last_time - 1 : first;
             result.time = is_last ? EVD_TEXT(LAST_TIME) : time_name(syrf, rows.items[i]->time);
-            if (reader->file->takes_effect_numbers && tallies[each]->series_count > 1) result.effect = effect;
-            if (tallies[each]->repeats_cohort && effect > 1)
+            if (reader->file->takes_effect_numbers)
+                result.effect = is_numbered ? effect : 0;
+            else if (effect > (tallies[each]->repeats_cohort ? 1 : first))
                 result.time = evd_time_with_effect(result.time, effect, reader->arena);
             study->results[study->result_count++] = result;
         }

@@ -5,6 +5,7 @@
  *   extractions.c   takes one reviewer's rows of each study
  *   descriptions.c  keeps the team's own questions, each for the study, the arm or the result
  *   arms.c          makes each cohort an arm, linked to its control and its sham
+ *   last_times.c    finds the last time of each comparison
  *   results.c       makes each row a result
  *
  * Questions, omissions and numbers work as in the reader of sheets, whose state this one embeds.
@@ -31,11 +32,14 @@ enum evd_syrf_field {
 #define EVD_SYRF_HEALTHY_TREATED "Treatment in healthy animals"
 #define EVD_SYRF_UNPAIRED        "Not compared"
 
+enum { EVD_SYRF_COHORTS = 500 }; /* of a study */
+
 struct evd_syrf_row {
     int64_t number;
     struct evd_text *cells; /* trimmed; empty for R's NA */
     struct evd_text time;   /* a number without needless zeros */
     size_t arm;
+    size_t last_time; /* which of its series' last times it is pooled at, from 1; 0: none */
 };
 
 struct evd_syrf_rows {
@@ -71,6 +75,8 @@ struct evd_syrf {
     bool takes_shams; /* the form asks for an arm's */
     struct evd_sheet_names outcomes, procedures, labels;
     size_t procedure_count;
+    struct evd_imported_omission *choices; /* which extraction was taken, for each study with several */
+    size_t choice_count;
 };
 
 /** Empty if the file lacks the column. */
@@ -107,6 +113,9 @@ struct evd_syrf_groups evd_syrf_group(struct evd_syrf *syrf, struct evd_syrf_row
     evd_syrf_group((syrf), (rows), (const enum evd_syrf_field[]){__VA_ARGS__},                                         \
                    EVD_COUNT_OF(((const enum evd_syrf_field[]){__VA_ARGS__})))
 
+/** One of SyRF's labels, as a name. "NA" and "NE" are names here, such as those of noradrenaline. */
+struct evd_text evd_syrf_label(const struct evd_syrf *syrf, const struct evd_syrf_row *row, enum evd_syrf_field field);
+
 /** The cell as the model writes a number. Empty if it is none, or a code for a missing value. */
 struct evd_text evd_syrf_number(const struct evd_syrf *syrf, const struct evd_syrf_row *row, enum evd_syrf_field field);
 
@@ -133,6 +142,12 @@ struct evd_imported_values evd_syrf_describe(struct evd_syrf *syrf, const struct
 
 /** Sets the arms of the study, and the arm of each of its rows. */
 void evd_syrf_read_arms(struct evd_syrf *syrf, size_t study);
+
+/* last_times.c */
+
+/** Sets `last_time` in the rows of one outcome in one experiment. Returns how many such times there are, at least 1. */
+size_t evd_syrf_mark_last_times(struct evd_syrf *syrf, const struct evd_imported_study *study,
+                                struct evd_syrf_rows series);
 
 /* results.c */
 

@@ -86,6 +86,25 @@ static void find_columns(struct evd_syrf *syrf) {
                              EVD_TEXT_ARG(until(evd_text_from(fields[field].headings), "|")));
 }
 
+static bool is_empty(struct evd_text text) {
+    return evd_text_equal(text, EVD_TEXT("NA")) || span(text, "; ") == text.size_bytes;
+}
+
+/* R writes NA for the label of something that a cohort lacks. Beside an id, it is the label. */
+static bool is_label_of_id(const struct evd_syrf *syrf, const struct evd_table_row *row, size_t column) {
+    static const struct {
+        enum evd_syrf_field label, id;
+    } labelled[] = {{EVD_SYRF_EXPERIMENT_LABEL, EVD_SYRF_EXPERIMENT},
+                    {EVD_SYRF_COHORT_LABEL, EVD_SYRF_COHORT},
+                    {EVD_SYRF_MODEL_LABELS, EVD_SYRF_MODELS},
+                    {EVD_SYRF_TREATMENT_LABELS, EVD_SYRF_TREATMENTS},
+                    {EVD_SYRF_OUTCOME_LABEL, EVD_SYRF_OUTCOME}};
+    for (size_t i = 0; i < EVD_COUNT_OF(labelled); i++)
+        if (syrf->columns[labelled[i].label] == column)
+            return !is_empty(strip(row->cells[syrf->columns[labelled[i].id]].text));
+    return false;
+}
+
 /* Every row repeats its study's abstract and answers, so a cell shares the text of the one above it. */
 static void add_row(struct evd_syrf *syrf, const struct evd_table_row *given, size_t *text_bytes) {
     struct evd_sheet_reader *reader = &syrf->reader;
@@ -95,7 +114,7 @@ static void add_row(struct evd_syrf *syrf, const struct evd_table_row *given, si
                                  .cells = EVD_NEW_ARRAY(reader->arena, struct evd_text, syrf->header->count)};
     for (size_t i = 0; i < syrf->header->count; i++) {
         struct evd_text text = strip(given->cells[i].text);
-        if (evd_text_equal(text, EVD_TEXT("NA")) || span(text, "; ") == text.size_bytes) text = EVD_TEXT("");
+        if (is_empty(text) && !(equals(text, "NA") && is_label_of_id(syrf, given, i))) text = EVD_TEXT("");
         const bool is_repeated = above != NULL && evd_text_equal(text, above->cells[i]);
         *text_bytes += is_repeated ? 0 : text.size_bytes;
         if (!evd_sheet_has_room(reader, *text_bytes, EVD_IMPORTED_FILE_BYTES, "bytes of text")) return;
@@ -158,6 +177,11 @@ struct evd_syrf_groups evd_syrf_group(struct evd_syrf *syrf, struct evd_syrf_row
         *EVD_SHEET_APPEND(reader, groups.items[*at].items, groups.items[*at].count) = rows.items[i];
     }
     return groups;
+}
+
+struct evd_text evd_syrf_label(const struct evd_syrf *syrf, const struct evd_syrf_row *row, enum evd_syrf_field field) {
+    const struct evd_text text = evd_syrf_cell(syrf, row, field);
+    return evd_sheet_cell_is_missing(text) && span_letters(text) > 0 ? text : evd_sheet_name(&syrf->reader, text);
 }
 
 struct evd_text evd_syrf_number(const struct evd_syrf *syrf, const struct evd_syrf_row *row,

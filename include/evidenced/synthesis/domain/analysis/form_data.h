@@ -38,6 +38,7 @@ struct evd_study_arm {
     const struct evd_study_arm *original; /* that RevMan's import made it a copy of, or NULL */
     const struct evd_study_arm *sham;     /* the healthy arm that it names, or NULL */
     bool is_control;
+    bool has_several_shams;   /* then `sham` is NULL */
     bool is_sham;             /* another arm names it so */
     struct evd_trait *traits; /* its own answers to the form's `moderators`, and its experiment's; may be NULL */
 };

@@ -50,9 +50,10 @@ bool evd_cohort_roles_compare(enum evd_cohort_role role, enum evd_cohort_role co
  * Which of one experiment's cohorts fit best as each one's comparator. Element `a * count + b` says it of b for a.
  * None or several may fit.
  *
- * A treated cohort's comparator has its disease models and its co-treatments, and as few other co-treatments as
- * possible. A control's sham has the most similar treatments. Ties go to the most similar control models, and then,
- * among cohorts with the same treatments, to the most similar answers.
+ * A treated cohort's comparator has exactly its disease models and its co-treatments. The flags cannot tell a
+ * co-treatment from a vehicle that another treated cohort gets too, so none fits there either.
+ * A control's sham has the most similar treatments. Ties go to the most similar control models, and then, among
+ * cohorts with the same treatments, to the most similar answers.
  */
 bool *evd_cohorts_pair(const struct evd_cohort *cohorts, size_t count, struct evd_arena *arena);
 

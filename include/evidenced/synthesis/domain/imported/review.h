@@ -39,6 +39,7 @@ struct evd_imported_characteristic {
     struct evd_text label;
     enum evd_question_kind kind;  /* text, integer, decimal, or choice, whose options are the distinct values */
     enum evd_described describes; /* which have its values */
+    bool has_names;               /* its values name things, so "NR" is a drug and not "not reported" */
 };
 
 struct evd_imported_value {

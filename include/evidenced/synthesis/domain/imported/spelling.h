@@ -20,4 +20,10 @@ bool evd_imported_spelling_equal(struct evd_text a, struct evd_text b, struct ev
 /** Is it a person's word for a gap, such as "not stated" or "NR"? A program's NA or NULL is none. */
 bool evd_imported_spelling_is_unstated(struct evd_text text);
 
+struct evd_imported_review;
+struct evd_imported_value;
+
+/** Likewise, unless its characteristic has names. */
+bool evd_imported_value_is_unstated(const struct evd_imported_review *review, const struct evd_imported_value *value);
+
 #endif

@@ -14,7 +14,6 @@ struct survey {
 /* Spellings that differ only in case become the first of them. */
 static void survey_value(const struct evd_sheet_reader *reader, struct survey *survey, struct evd_text *text) {
     enum { INTEGER_DIGITS = 15 };
-    if (evd_imported_spelling_is_unstated(*text)) return; /* any kind of question can lack an answer */
     const struct evd_arena_mark mark = evd_arena_mark(reader->arena);
     const struct evd_text number = survey->has_text ? EVD_TEXT("") : evd_sheet_plain_number(reader, *text);
     survey->has_text |= number.size_bytes == 0 || (begins(*text, "0") && is_digit(char_at(*text, 1)));
@@ -69,7 +68,8 @@ void evd_sheet_find_question_kinds(struct evd_sheet_reader *reader) {
     const struct evd_imported_values *lists = all_values(reader, &count);
     for (size_t at = 0; at < count; at++)
         for (struct evd_imported_value *each = lists[at].items; each < lists[at].items + lists[at].count; each++)
-            survey_value(reader, &surveys[each->characteristic], &each->text);
+            if (!evd_imported_value_is_unstated(review, each)) /* any kind of question can lack an answer */
+                survey_value(reader, &surveys[each->characteristic], &each->text);
     for (size_t i = 0; i < review->characteristic_count; i++)
         review->characteristics[i].kind = kind_of(&surveys[i]);
     for (size_t at = 0; at < count; at++)

@@ -6,13 +6,13 @@
  * suffixes name its experiments or its subgroups.
  *
  * "Lund 2018a" and "Lund 2018b" are different papers. So are "Lund & Moe 2018" and "Lund & Berg 2018", and then
- * "Lund 2018" joins neither.
+ * "Lund 2018" joins neither. A registry's number, such as "EUCTR2019-001234-11", has no family.
  */
 #include "evidenced/base/array.h"
 #include "evidenced/domain/fold.h"
 #include "synthesis/formats/sheets/apply/apply.h"
 
-enum { YEAR_DIGITS = 4, FIRST_NON_ASCII = 0x80 };
+enum { YEAR_DIGITS = 4, SERIAL_DIGITS = 5, FIRST_NON_ASCII = 0x80 };
 
 struct evd_sheet_family {
     struct evd_text label, stem, suffix; /* of its first row */
@@ -68,6 +68,7 @@ static struct parts split_label(struct evd_text label, struct evd_arena *arena) 
         return parts;
     if (suffix.size_bytes > 0 && !is_digit(suffix.bytes[0]) && (suffix.size_bytes < 2 || span_letters(suffix) == 0))
         return parts;
+    if (span_digits(suffix) >= SERIAL_DIGITS) return parts;
     parts = (struct parts){.stem = head(label, label.size_bytes - rest.size_bytes), .suffix = suffix, .year = lettered};
     read_authors(head(label, year), &parts, arena);
     return parts;
@@ -115,8 +116,30 @@ static void list_labels(struct evd_sheet_reader *reader, struct evd_result_sheet
     }
 }
 
-static struct evd_text ask_if_one_study(struct evd_sheet_reader *reader, struct evd_text earlier,
-                                        struct evd_text label) {
+/* A sentence that names the families besides `first`, since one answer covers them all. Empty if there are none. */
+static struct evd_text other_families(struct evd_sheet_reader *reader, const struct parts *parts, size_t count,
+                                      const struct evd_sheet_family *first) {
+    enum { LISTED = 20, STEM_BYTES = 40 };
+    bool *is_seen = EVD_NEW_ARRAY(reader->arena, bool, reader->family_count);
+    struct evd_buffer out;
+    size_t found = 0;
+    evd_buffer_init(&out, reader->arena, 0);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_sheet_family *family = family_of(reader, &parts[i]);
+        if (family == NULL || family == first || is_seen[family - reader->families]) continue;
+        is_seen[family - reader->families] = true;
+        const struct evd_text stem = evd_text_cut(family->stem, STEM_BYTES);
+        if (++found <= LISTED)
+            evd_buffer_print(&out, "%s“" EVD_TEXT_FMT "”", found == 1 ? " So do the labels of " : ", ",
+                             EVD_TEXT_ARG(stem));
+    }
+    if (found > LISTED) evd_buffer_print(&out, " and %zu more", found - LISTED);
+    if (found > 0) evd_buffer_add_byte(&out, '.');
+    return evd_buffer_text(&out);
+}
+
+static struct evd_text ask_if_one_study(struct evd_sheet_reader *reader, struct evd_text earlier, struct evd_text label,
+                                        struct evd_text others) {
     static struct evd_imported_option options[] = {
         OPTION("apart", "Count and pool each as a study of its own"),
         OPTION("experiments", "One study. What follows the year names an experiment, with its own participants"),
@@ -124,9 +147,9 @@ static struct evd_text ask_if_one_study(struct evd_sheet_reader *reader, struct 
     const struct evd_imported_question question = {
         .id = EVD_TEXT("suffixes"), DOUBT(options, 0), .proposal = options[1].value};
     return evd_sheet_askf(reader, question,
-                          "“" EVD_TEXT_FMT "” and “" EVD_TEXT_FMT
-                          "” have the same first author and year. What are such labels?",
-                          EVD_TEXT_ARG(earlier), EVD_TEXT_ARG(label));
+                          "“" EVD_TEXT_FMT "” and “" EVD_TEXT_FMT "” have the same first author and year." EVD_TEXT_FMT
+                          " What are such labels?",
+                          EVD_TEXT_ARG(earlier), EVD_TEXT_ARG(label), EVD_TEXT_ARG(others));
 }
 
 void evd_sheet_find_suffixes(struct evd_sheet_reader *reader) {
@@ -145,7 +168,8 @@ void evd_sheet_find_suffixes(struct evd_sheet_reader *reader) {
     for (size_t i = 0; i < labels.count && reader->suffix_meaning.size_bytes == 0; i++) {
         const struct evd_sheet_family *family = family_of(reader, &parts[i]);
         if (family != NULL && !evd_text_equal_ignoring_case(family->label, labels.items[i]))
-            reader->suffix_meaning = ask_if_one_study(reader, family->label, labels.items[i]);
+            reader->suffix_meaning = ask_if_one_study(reader, family->label, labels.items[i],
+                                                      other_families(reader, parts, labels.count, family));
     }
 }
 
