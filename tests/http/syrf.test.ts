@@ -147,6 +147,29 @@ test('a control with a co-treatment that the treated cohort lacks is asked about
   assert.deepEqual(effectsOf(await firstPlot(file, { controls: 'unpaired' })), ['-1.3350']);
 });
 
+test('a co-treatment that is flagged as a treatment is asked about, and its vehicle cohort is offered', async () => {
+  const file = syrfFile([
+    ...pair(LUND, 40),
+    { ...LUND, ...cohort(['Stroke'], ['(Saline)', 'KO']), ...measured(50, 3, 12) },
+    { ...LUND, ...cohort(['Stroke'], ['Drug', 'KO']), ...measured(45, 3, 8) },
+  ]);
+  assert.deepEqual(openIn(await preview(file)), ['controls']);
+  assert.deepEqual(comparatorsOf(await firstPlot(file, { controls: 'unpaired' })), [40]);
+  const chosen = { controls: 'choose', 'control:Stroke + Drug + KO': 'Stroke + Saline + KO' };
+  assert.deepEqual(openIn(await preview(file, chosen)), []);
+  assert.deepEqual(comparatorsOf(await firstPlot(file, chosen)).sort(), [40, 50]);
+});
+
+test('authors may be joined by colons, and flags be in a spreadsheet’s language', async () => {
+  const authors = ['LUND K :DAHL OB :MOE A', 'Berg C : Vik D'];
+  const file = syrfFile(authors.flatMap((Authors, at) => pair({ ...paper('', at), Authors }, 40)));
+  const { studies } = await preview(file);
+  assert.deepEqual(studies.map(({ label }) => label.toLowerCase()).sort(), ['berg 2020', 'lund 2020']);
+  const inWords = (yes: string, no: string) => file.replaceAll('True', yes).replaceAll('False', no);
+  assert.deepEqual(effectsOf(await firstPlot(inWords('WAHR', 'FALSCH'))), ['-1.3350', '-1.3350']);
+  assert.match((await send('/preview', inWords('IGAZ', 'HAMIS'))).json.detail, /“HAMIS” instead of True or False/);
+});
+
 test('a study whose reviewers cannot be told apart is refused, unless SyRF has reconciled it', async () => {
   const anonymous = { InvestigatorId: '', InvestigatorName: '', DateTimeDataEntered: '' };
   const partly = syrfFile([...pair(paper('Berg', 2), 40), ...pair({ ...LUND, ...anonymous }, 40)]);
@@ -235,6 +258,7 @@ test('what cannot be pooled is listed: codes, errors of 0, modes, medians, IQRs 
   const file = syrfFile([...rows, ...pair(paper('Vik', 9), 40), ...pair(paper('Vik', 9), 41)]);
   const report = await preview(file);
   assert.deepEqual(openIn(report), ['code']);
+  assert.match(report.questions.find(({ id }) => id === 'code')!.text, /under “NumberOfAnimals”\?/);
   assert.match(
     reasonsIn(report),
     /“Mode” is neither a mean nor a median[^]*“high” is not read as a number[^]*other numbers for the same cohort/,
@@ -311,8 +335,9 @@ test('an unpaired cohort of a load joins no control', async () => {
   const external = await External.ofForm(review);
   const given = [`reviewer=${review.admin.id}`, 'answer=controls=unpaired'];
   await body(review.admin.finish(external.loadPath(...given, 'importMissing=true'), fileOf(file)));
-  assert.equal((await external.load([file], ...given)).status, 'succeeded');
-  assert.equal((await external.adopt()).completedSessions, 2);
+  for (const { id: reviewer } of [review.admin, await review.member('reviewer')])
+    await external.load([file], `reviewer=${reviewer}`, given[1]!);
+  assert.equal((await external.adopt()).completedSessions, 4);
   await idle(review);
   await approve(review);
   const result = await pooled(review, id);
@@ -383,11 +408,14 @@ const anhedonia = testData('syrf');
 test('each sucrose comparison that a team kept has its numbers here', { skip: anhedonia.skip }, async () => {
   const read = (name: string) => readFileSync(`${anhedonia.path}/${name}_2024-03-14.csv`, 'utf8');
   const file = read('reconciled_records');
-  assert.deepEqual(openIn(await preview(file)), ['outcomes', 'code', 'times']);
+  assert.deepEqual(openIn(await preview(file)), ['outcomes', 'code', 'times', 'controls']);
+  // One paper adds two drugs to a third. The team compares these cohorts with the vehicle.
+  const asked = (await preview(file, { controls: 'choose' })).questions.filter(({ id }) => id.startsWith('control:'));
+  const vehicles = asked.map(({ id, options }) => [id, options!.find(({ label }) => !/simv/i.test(label))!.value]);
   const theirs = parseRecords(read('LSR1_clean_data')).filter(
     (row) => row['SortLabel'] === 'TvC' && /Sucrose/.test(row['outcome_type']!),
   );
-  const { rows } = await firstPlot(file);
+  const { rows } = await firstPlot(file, { controls: 'choose', ...Object.fromEntries(vehicles) });
   const differing = theirs.filter(({ SMD, SMDv }) =>
     rows.every(({ estimate, interval }) => {
       const se = (Number(interval!.upper) - Number(interval!.lower)) / 2 / 1.959964;

@@ -40,14 +40,30 @@ bool evd_cohort_roles_compare(enum evd_cohort_role role, enum evd_cohort_role co
     return role != EVD_COHORT_SHAM && comparator == (role == EVD_COHORT_TREATED ? EVD_COHORT_CONTROL : EVD_COHORT_SHAM);
 }
 
-/* Those of its treatments that some treated cohort gets too. */
+bool evd_cohort_adds_to(const struct evd_cohort *cohort, const struct evd_cohort *other) {
+    return has_active(other->treatments) && count_differing(cohort->models, ACTIVE, other->models) == 0 &&
+           count_lacking(other->treatments, ACTIVE, cohort->treatments) == 0 &&
+           count_lacking(cohort->treatments, ACTIVE, other->treatments) > 0;
+}
+
+/* Does it add to another treated cohort, or have a control procedure where one that adds to it has a treatment? */
+static bool may_have_active_co_treatment(const struct evd_cohort *own, const struct evd_cohort *cohorts, size_t count) {
+    for (const struct evd_cohort *other = cohorts; other < cohorts + count; other++)
+        if (evd_cohort_adds_to(own, other) ||
+            (evd_cohort_adds_to(other, own) && count_lacking(own->treatments, CONTROL, other->treatments) > 0))
+            return true;
+    return false;
+}
+
+/* Those of its treatments that some treated cohort gets too, unless that may be a control itself. */
 static struct evd_procedures co_treatments_of(const struct evd_cohort *own, const struct evd_cohort *cohorts,
-                                              size_t count, struct evd_arena *arena) {
+                                              const bool *is_in_doubt, size_t count, struct evd_arena *arena) {
     struct evd_procedures found = {EVD_NEW_ARRAY(arena, struct evd_procedure, own->treatments.count), 0};
     for (size_t i = 0; i < own->treatments.count; i++) {
         const struct evd_procedure treatment = own->treatments.items[i];
         size_t at = 0;
-        while (at < count && !(has(cohorts[at].treatments, treatment.id) && has_active(cohorts[at].treatments)))
+        while (at < count &&
+               (is_in_doubt[at] || !has(cohorts[at].treatments, treatment.id) || !has_active(cohorts[at].treatments)))
             at++;
         if (at < count) found.items[found.count++] = treatment;
     }
@@ -101,11 +117,15 @@ bool *evd_cohorts_pair(const struct evd_cohort *cohorts, size_t count, struct ev
     bool *fits = EVD_NEW_ARRAY(arena, bool, count *count);
     struct evd_procedures co_treatments[EVD_EXPERIMENT_COHORTS];
     size_t distances[EVD_EXPERIMENT_COHORTS];
+    bool is_in_doubt[EVD_EXPERIMENT_COHORTS];
+    for (size_t i = 0; i < count; i++)
+        is_in_doubt[i] = may_have_active_co_treatment(&cohorts[i], cohorts, count);
     for (size_t i = 0; i < count; i++) {
         assert(cohorts[i].models.count <= EVD_COHORT_PROCEDURES);
-        co_treatments[i] = co_treatments_of(&cohorts[i], cohorts, count, arena);
+        co_treatments[i] = co_treatments_of(&cohorts[i], cohorts, is_in_doubt, count, arena);
     }
     for (size_t at = 0; at < count; at++) {
+        if (is_in_doubt[at]) continue;
         for (size_t i = 0; i < count; i++)
             distances[i] = distance(&cohorts[at], &cohorts[i], co_treatments[i]);
         keep_nearest(distances, count);

@@ -4,12 +4,14 @@
 #include "evidenced/synthesis/domain/imported/names.h"
 
 #include <assert.h>
+#include <string.h>
 
 /* How one cohort stands to another. */
 enum relation {
     UNRELATED,
     POSSIBLE,  /* the other has the role of its comparator, and a result in the same experiment, outcome and time */
     ELSEWHERE, /* likewise, but in another experiment, and its own has no such cohort */
+    PARTIAL,   /* the other is treated too, but with only some of its treatments */
     FITTING
 };
 
@@ -29,8 +31,9 @@ static bool read_procedures(struct evd_syrf *syrf, const struct evd_syrf_row *ro
     struct evd_text flags = evd_syrf_cell(syrf, row, of_flags), ids = evd_syrf_cell(syrf, row, of_ids);
     while (flags.size_bytes + ids.size_bytes > 0) {
         const struct evd_text flag = take_listed(&flags), id = take_listed(&ids);
-        if (procedures->count == EVD_COHORT_PROCEDURES || !(evd_syrf_is_true(flag) || evd_syrf_is_false(flag)))
-            return false;
+        const bool is_flag = evd_syrf_is_true(flag) || evd_syrf_is_false(flag);
+        if (!is_flag && syrf->unread_flag.size_bytes == 0) syrf->unread_flag = flag;
+        if (procedures->count == EVD_COHORT_PROCEDURES || !is_flag) return false;
         size_t *number = evd_sheet_position(&syrf->reader, &syrf->procedures, &id, 1);
         if (*number == EVD_IMPORTED_NONE) *number = syrf->procedure_count++;
         *EVD_SHEET_APPEND(&syrf->reader, procedures->items, procedures->count) =
@@ -100,6 +103,9 @@ static void relate_in_experiment(const struct pairing *pairing, struct evd_syrf_
             uint8_t *relation = &pairing->relations[a * pairing->rows.count + b];
             if (*relation != FITTING && may_compare(pairing, a, b))
                 *relation = fits[places[a] * count + places[b]] ? FITTING : POSSIBLE;
+            else if (!pairing->is_unclear[a] && !pairing->is_unclear[b] &&
+                     evd_cohort_adds_to(&pairing->cohorts[a], &pairing->cohorts[b]))
+                *relation = PARTIAL;
         }
 }
 
@@ -205,7 +211,9 @@ static size_t comparator_of(const struct pairing *pairing, size_t at) {
     else if (elsewhere > 0)
         list_unpaired(pairing, at, "its experiment has none");
     else if (possible > 0)
-        list_unpaired(pairing, at, fitting > 1 ? "several cohorts fit" : "no cohort has its models and co-treatments");
+        list_unpaired(pairing, at,
+                      fitting > 1 ? "several cohorts fit"
+                                  : "the flags single out no cohort with its models and co-treatments");
     else if (role == EVD_COHORT_TREATED || role == EVD_COHORT_HEALTHY_TREATED)
         list_unpaired(pairing, at,
                       role == EVD_COHORT_TREATED ? "no untreated cohort with a disease model has its outcomes and times"
@@ -213,27 +221,46 @@ static size_t comparator_of(const struct pairing *pairing, size_t at) {
     return EVD_IMPORTED_NONE;
 }
 
-static void link_arms(const struct pairing *pairing) {
-    static const char *const interventions[] = {[EVD_COHORT_SHAM] = EVD_SYRF_SHAM,
-                                                [EVD_COHORT_HEALTHY_TREATED] = EVD_SYRF_HEALTHY_TREATED,
-                                                [EVD_COHORT_CONTROL] = EVD_SYRF_CONTROL,
-                                                [EVD_COHORT_TREATED] = EVD_SYRF_TREATED};
+static bool adds_to_another(const struct pairing *pairing, size_t at) {
+    return memchr(&pairing->relations[at * pairing->rows.count], PARTIAL, pairing->rows.count) != NULL;
+}
+
+/* An arm has one intervention. So a treated cohort that a person picks as a control is no treatment, and vice versa. */
+static void link_arm(const struct pairing *pairing, size_t at) {
+    static const struct {
+        const char *own, *comparator;
+    } interventions[] = {[EVD_COHORT_HEALTHY_TREATED] = {EVD_SYRF_HEALTHY_TREATED, EVD_SYRF_SHAM},
+                         [EVD_COHORT_CONTROL] = {EVD_SYRF_CONTROL, EVD_SYRF_SHAM},
+                         [EVD_COHORT_TREATED] = {EVD_SYRF_TREATED, EVD_SYRF_CONTROL}};
     struct evd_imported_arm *arms = pairing->study->arms;
-    for (size_t at = 0; at < pairing->rows.count; at++) {
-        const size_t other = comparator_of(pairing, at);
-        if (other == EVD_IMPORTED_NONE) continue;
-        assert(evd_cohort_roles_compare(pairing->roles[at], pairing->roles[other]));
-        arms[at].intervention = evd_text_from(interventions[pairing->roles[at]]);
-        arms[other].intervention = evd_text_from(interventions[pairing->roles[other]]);
-        if (pairing->roles[at] == EVD_COHORT_CONTROL) {
-            arms[at].is_control = true;
-            arms[at].has_sham = pairing->syrf->takes_shams;
-            arms[at].sham = other;
-        } else {
-            arms[at].control = other;
-            arms[other].is_control = true;
-        }
+    const enum evd_cohort_role role = pairing->roles[at];
+    if (role != EVD_COHORT_CONTROL && arms[at].is_control) return;
+    const size_t other = comparator_of(pairing, at), count = pairing->rows.count;
+    if (other == EVD_IMPORTED_NONE) return;
+    assert(role != EVD_COHORT_SHAM && arms[other].control == EVD_IMPORTED_NONE);
+    arms[at].intervention = evd_text_from(interventions[role].own);
+    arms[other].intervention = evd_text_from(interventions[role].comparator);
+    if (role == EVD_COHORT_CONTROL) {
+        arms[at].is_control = true;
+        arms[at].has_sham = pairing->syrf->takes_shams;
+        arms[at].sham = other;
+        return;
     }
+    arms[at].control = other;
+    arms[other].is_control = true;
+    for (size_t i = 0; i < count; i++)
+        pairing->relations[i * count + at] = UNRELATED;
+}
+
+/* Combinations come first, while the cohorts that they add to can still be picked. */
+static void link_arms(const struct pairing *pairing) {
+    struct evd_imported_arm *arms = pairing->study->arms;
+    bool is_combination[EVD_SYRF_COHORTS];
+    for (size_t at = 0; at < pairing->rows.count; at++)
+        is_combination[at] = adds_to_another(pairing, at);
+    for (int wanted = 1; wanted >= 0; wanted--)
+        for (size_t at = 0; at < pairing->rows.count; at++)
+            if (is_combination[at] == wanted) link_arm(pairing, at);
     for (size_t at = 0; at < pairing->rows.count; at++) {
         if (arms[at].control == EVD_IMPORTED_NONE) continue;
         arms[at].has_sham = arms[arms[at].control].has_sham;

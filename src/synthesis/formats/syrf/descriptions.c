@@ -112,6 +112,8 @@ static void add_description(struct evd_syrf *syrf, struct evd_syrf_groups cohort
             label = evd_text_print(reader->arena, EVD_TEXT_FMT " (column %zu)", EVD_TEXT_ARG(label), column + 1);
     const struct evd_definition *form = reader->file->form;
     const bool is_asked = form != NULL && evd_imported_form_describes(form, label, reader->arena, &asked);
+    if (form != NULL && !is_asked) /* the load lists it among the file's unread columns */
+        label = evd_imported_name_fit(syrf->header->names[column], EVD_SHEET_NAME_BYTES, reader->arena);
     if (is_asked && asked < least)
         evd_sheet_omit_summary(reader, label,
                                evd_text_print(reader->arena,

@@ -179,11 +179,26 @@ static struct evd_text cited(const struct evd_syrf *syrf, const struct evd_syrf_
     return text.size_bytes == 0 ? (struct evd_text){0} : evd_text_cut(text, most_bytes);
 }
 
+/* Some uploads join the authors by colons: "LUND K :DAHL O". */
+static struct evd_text authors_of(const struct evd_syrf *syrf, const struct evd_syrf_row *row) {
+    struct evd_text rest = cited(syrf, row, EVD_SYRF_AUTHORS, EVD_LIMIT_TEXT_BYTES);
+    if (!contains(rest, " :") || contains(rest, ";")) return rest;
+    struct evd_buffer out;
+    evd_buffer_init(&out, syrf->reader.arena, rest.size_bytes);
+    while (rest.size_bytes > 0) {
+        const struct evd_text name = until(rest, ":");
+        if (out.size_bytes > 0) evd_buffer_print(&out, "; ");
+        evd_buffer_add_text(&out, strip(name));
+        rest = tail(rest, name.size_bytes + 1);
+    }
+    return evd_text_cut(evd_buffer_text(&out), EVD_LIMIT_TEXT_BYTES);
+}
+
 /* SyRF's CustomId need not be unique, so its own id takes that place. */
 static struct evd_study_row reference_of(const struct evd_syrf *syrf, const struct evd_syrf_row *row) {
     enum { URL_BYTES = 4000, LAST_YEAR = 9999 };
     struct evd_study_row reference = {.title = cited(syrf, row, EVD_SYRF_TITLE, EVD_LIMIT_TEXT_BYTES),
-                                      .authors = cited(syrf, row, EVD_SYRF_AUTHORS, EVD_LIMIT_TEXT_BYTES),
+                                      .authors = authors_of(syrf, row),
                                       .abstract = cited(syrf, row, EVD_SYRF_ABSTRACT, EVD_LIMIT_TEXT_BYTES),
                                       .journal = cited(syrf, row, EVD_SYRF_JOURNAL, EVD_LIMIT_NAME_BYTES),
                                       .doi = cited(syrf, row, EVD_SYRF_DOI, EVD_LIMIT_NAME_BYTES),

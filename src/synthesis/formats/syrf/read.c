@@ -5,13 +5,30 @@
 #include "evidenced/domain/forms/measure.h"
 #include "synthesis/formats/sheets/apply/apply.h"
 
-static bool has_missing_code(const struct evd_syrf *syrf, const struct evd_syrf_row *row) {
-    static const enum evd_syrf_field fields[] = {EVD_SYRF_ANIMALS, EVD_SYRF_TIME, EVD_SYRF_AVERAGE, EVD_SYRF_ERROR};
-    for (size_t i = 0; i < EVD_COUNT_OF(fields); i++)
-        if (evd_syrf_is_missing_code(evd_syrf_cell(syrf, row, fields[i]))) return true;
-    for (size_t i = 0; i < syrf->question_count; i++)
-        if (evd_syrf_is_missing_code(row->cells[syrf->questions[i]])) return true;
+enum { SHOWN_BYTES = 60 };
+
+static bool has_missing_code(const struct evd_syrf *syrf, size_t column) {
+    for (size_t at = 0; at < syrf->studies.count; at++)
+        for (size_t i = 0; i < syrf->studies.items[at].count; i++)
+            if (evd_syrf_is_missing_code(syrf->studies.items[at].items[i]->cells[column])) return true;
     return false;
+}
+
+/* Their headings, those of the results first. Empty if no column has a code. */
+static struct evd_text columns_with_codes(const struct evd_syrf *syrf) {
+    static const enum evd_syrf_field fields[] = {EVD_SYRF_ANIMALS, EVD_SYRF_TIME, EVD_SYRF_AVERAGE, EVD_SYRF_ERROR};
+    enum { FIELDS = EVD_COUNT_OF(fields), LISTED = FIELDS + 1 };
+    struct evd_buffer out;
+    size_t count = 0;
+    evd_buffer_init(&out, syrf->reader.arena, 0);
+    for (size_t i = 0; i < FIELDS + syrf->question_count; i++) {
+        const size_t column = i < FIELDS ? syrf->columns[fields[i]] : syrf->questions[i - FIELDS];
+        const struct evd_text heading = evd_text_cut(syrf->header->names[column], SHOWN_BYTES);
+        if (has_missing_code(syrf, column) && ++count <= LISTED)
+            evd_buffer_print(&out, "%s“" EVD_TEXT_FMT "”", count > 1 ? ", " : "", EVD_TEXT_ARG(heading));
+    }
+    if (count > LISTED) evd_buffer_print(&out, " and %zu more", count - LISTED);
+    return evd_buffer_text(&out);
 }
 
 /* SyRF demands a number even where a paper has none, so teams agree on a code. */
@@ -20,15 +37,11 @@ static void ask_about_codes(struct evd_syrf *syrf) {
                                                    OPTION("number", "A real number")};
     const struct evd_imported_question question = {
         .id = EVD_TEXT("code"), DOUBT(options, 0), .proposal = options[0].value};
-    for (size_t at = 0; at < syrf->studies.count; at++)
-        for (size_t i = 0; i < syrf->studies.items[at].count; i++) {
-            const struct evd_syrf_row *row = syrf->studies.items[at].items[i];
-            if (!has_missing_code(syrf, row)) continue;
-            const struct evd_text answer = evd_sheet_askf(
-                &syrf->reader, question, "What is a 999 or 9999, such as that in row %lld?", (long long)row->number);
-            syrf->has_missing_codes = equals(answer, "missing");
-            return;
-        }
+    const struct evd_text columns = columns_with_codes(syrf);
+    if (columns.size_bytes == 0) return;
+    const struct evd_text answer =
+        evd_sheet_askf(&syrf->reader, question, "What is a 999 or 9999 under " EVD_TEXT_FMT "?", EVD_TEXT_ARG(columns));
+    syrf->has_missing_codes = equals(answer, "missing");
 }
 
 static bool asks_for_shams(const struct evd_definition *form) {
@@ -62,6 +75,14 @@ static void list_choices(struct evd_syrf *syrf) {
     }
 }
 
+static void refuse_unread_flags(struct evd_syrf *syrf) {
+    if (syrf->procedure_count > 0 || syrf->unread_flag.size_bytes == 0) return;
+    evd_source_failf(syrf->reader.source, EVD_ERROR_UNUSABLE_COLUMN,
+                     "IsDiseaseModelControl and IsTreatmentControl have “" EVD_TEXT_FMT
+                     "” instead of True or False. Use the file as SyRF exported it.",
+                     EVD_TEXT_ARG(evd_text_cut(syrf->unread_flag, SHOWN_BYTES)));
+}
+
 static void read_studies(struct evd_syrf *syrf) {
     struct evd_sheet_reader *reader = &syrf->reader;
     evd_syrf_ask_for_grouping(syrf);
@@ -78,6 +99,7 @@ static void read_studies(struct evd_syrf *syrf) {
     syrf->takes_shams = reader->file->form == NULL || asks_for_shams(reader->file->form);
     for (size_t at = 0; at < syrf->studies.count && !reader->source->failed; at++)
         evd_syrf_read_arms(syrf, at);
+    refuse_unread_flags(syrf);
     for (size_t at = 0; at < syrf->studies.count && !reader->source->failed; at++)
         evd_syrf_read_results(syrf, at);
     if (reader->source->failed) return;

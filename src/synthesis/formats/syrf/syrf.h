@@ -75,6 +75,7 @@ struct evd_syrf {
     bool takes_shams; /* the form asks for an arm's */
     struct evd_sheet_names outcomes, procedures, labels;
     size_t procedure_count;
+    struct evd_text unread_flag;           /* the first that is neither true nor false */
     struct evd_imported_omission *choices; /* which extraction was taken, for each study with several */
     size_t choice_count;
 };
@@ -85,12 +86,13 @@ static inline struct evd_text evd_syrf_cell(const struct evd_syrf *syrf, const s
     return syrf->columns[field] == EVD_IMPORTED_NONE ? EVD_TEXT("") : row->cells[syrf->columns[field]];
 }
 
+/** A spreadsheet program saves the flags in its own language. */
 static inline bool evd_syrf_is_true(struct evd_text text) {
-    return is_listed(text, "true|yes|1");
+    return is_listed(text, "true|yes|1|wahr|vrai|verdadero|verdadeiro|vero|waar|sant|sann|sand");
 }
 
 static inline bool evd_syrf_is_false(struct evd_text text) {
-    return is_listed(text, "false|no|0");
+    return is_listed(text, "false|no|0|falsch|faux|falso|onwaar|falskt|usann|falsk");
 }
 
 /** By its value, because a script may write 999.0. */

@@ -46,12 +46,16 @@ enum evd_cohort_role evd_cohort_role(const struct evd_cohort *cohort);
 /** A treated cohort is compared with a control. A control and a treated healthy cohort are compared with a sham. */
 bool evd_cohort_roles_compare(enum evd_cohort_role role, enum evd_cohort_role comparator);
 
+/** Both are treated and have the same disease models, and the first has all the other's treatments and more. */
+bool evd_cohort_adds_to(const struct evd_cohort *cohort, const struct evd_cohort *other);
+
 /**
  * Which of one experiment's cohorts fit best as each one's comparator. Element `a * count + b` says it of b for a.
  * None or several may fit.
  *
  * A treated cohort's comparator has exactly its disease models and its co-treatments. The flags cannot tell a
- * co-treatment from a vehicle that another treated cohort gets too, so none fits there either.
+ * co-treatment from a vehicle that another treated cohort gets too, so none fits there either. Nor does any
+ * where a co-treatment may be flagged as a treatment, as with "drug, knockout" and "(vehicle), knockout".
  * A control's sham has the most similar treatments. Ties go to the most similar control models, and then, among
  * cohorts with the same treatments, to the most similar answers.
  */

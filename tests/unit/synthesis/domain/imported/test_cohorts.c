@@ -64,6 +64,7 @@ static const struct {
                    {"a control without the co-treatment does not fit", "M/r M/Ef", "--"},
                    {"a control with a further co-treatment does not fit", "M/vc M/Dc M/D", "-0-"},
                    {"a vehicle that others get looks like a co-treatment", "M/rv M/Fr M/Ev M/EF", "----"},
+                   {"a co-treatment may be flagged as a treatment", "M/v M/D M/vK M/DK", "-0--"},
                    {"the sham has the control's treatments", "s/r s/f M/r M/f M/", "--01?"},
                    {"control models break a tie", "Ms/v M/v Ms/D M/D", "--01"},
                    {"answers part equal controls", "M/v/male M/v/female M/D/female M/D/male", "--10"},
