@@ -17,7 +17,7 @@ story('a quantitative export leads to its plots, and a later one is loaded into 
   await sees(page, 'Answer 2 more questions.');
   await audit(page, 'start-syrf');
   await page.getByRole('radio', { name: /^The one with a yes to “Is this a reconciliation\?”/ }).check();
-  await page.getByRole('radio', { name: /^The last of each outcome/ }).check();
+  await page.getByRole('radio', { name: /^The last that each cohort/ }).check();
   await sees(page, 'Nothing is stored yet.');
   await click(page, 'Create project');
   await page.waitForURL(/analyses/);
