@@ -78,7 +78,7 @@ WERROR  ?= $(if $(filter release,$(PROFILE)),,-Werror)
 WARNINGS = -Wall -Wextra $(WERROR) -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
            -Wcast-qual -Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wswitch-enum
 override CPPFLAGS += -D_GNU_SOURCE -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h
-CFLAGS_BASE = -std=gnu17 -pipe -g -fno-common -fstack-protector-strong -fPIE $(WARNINGS)
+CFLAGS_BASE = -std=gnu23 -pipe -g -fno-common -fstack-protector-strong -fPIE $(WARNINGS)
 
 # A distribution may set another level.
 FORTIFY = $(if $(findstring -D_FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),,-D_FORTIFY_SOURCE=2)

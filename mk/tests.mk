@@ -60,4 +60,4 @@ $(patsubst %.c,$(O)/%,$(CORE_SRCS) $(REST_SRCS)): $(O)/%: mk/tests.mk
 
 $(FAULTFS): tests/support/faultfs.c tests/support/faultfs.h
 	@mkdir -p $(@D)
-	@$(CC) -std=gnu17 -O2 -Wall -Wextra -Werror -shared -fPIC -o $@ $< -ldl
+	@$(CC) -std=gnu23 -O2 -Wall -Wextra -Werror -shared -fPIC -o $@ $< -ldl
