@@ -8,7 +8,7 @@ static const struct action {
     bool (*run)(struct standing *model, struct target at);
     unsigned weight;
 } actions[] = {
-#define STANDING_STEP(name, weight) {#name, standing_##name, weight},
+#define STANDING_STEP(name, weight, weight_with_checks) {#name, standing_##name, weight},
 #include "../chain/standing_steps.def"
 #undef STANDING_STEP
 };
