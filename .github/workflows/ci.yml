@@ -26,7 +26,7 @@ jobs:
         with:
           fetch-depth: 0 # the upgrade tests build the newest release
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The tests install MongoDB with it.
+      # It installs the compiler and Node.js, and the tests install MongoDB with it.
       - uses: mamba-org/setup-micromamba@v3
       - uses: actions/cache@v5
         with:

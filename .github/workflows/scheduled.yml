@@ -21,8 +21,9 @@ jobs:
       image: ${{ matrix.image }}
       options: --init --shm-size 2g
     steps:
-      - run: apt-get update -q && apt-get install -qy --no-install-recommends ca-certificates git
+      - run: apt-get update -q && apt-get install -qy --no-install-recommends bzip2 ca-certificates git
       - uses: actions/checkout@v5
+      - uses: mamba-org/setup-micromamba@v3
       - run: sh deploy/bootstrap demo && make demo
       - run: sh deploy/bootstrap && make check
 
@@ -36,7 +37,7 @@ jobs:
       - run: apt-get update -q && apt-get install -qy --no-install-recommends bzip2 ca-certificates git
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The tests install meta and netmeta with it.
+      # It installs the compiler and Node.js, and the tests install meta and netmeta with it.
       - uses: mamba-org/setup-micromamba@v3
       - run: sh deploy/bootstrap check-full
       - run: make check STAGES='check-metafor check-kappa'
@@ -46,14 +47,14 @@ jobs:
   threads:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
-    # gcc 12's thread sanitizer cannot start if the kernel randomises more than 28 bits of an address. A container cannot
-    # lower vm.mmap_rnd_bits, so setarch turns randomisation off, which Docker's default seccomp profile forbids.
     container:
       image: debian:12
+      # The thread sanitizer turns address randomisation off, which Docker's default seccomp profile forbids.
       options: --init --security-opt seccomp=unconfined
     steps:
-      - run: apt-get update -q && apt-get install -qy --no-install-recommends ca-certificates git
+      - run: apt-get update -q && apt-get install -qy --no-install-recommends bzip2 ca-certificates git
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v3
       - run: sh deploy/bootstrap
       - run: setarch -R make check STAGES='check-threads@tsan check-planted-race@tsan'

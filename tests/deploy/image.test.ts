@@ -27,7 +27,7 @@ test('it is built by the commands of the README', () => {
 
 test('what is copied is enough to build from, and let in by .dockerignore', () => {
   const letIn = text('.dockerignore').split('\n').filter(line => line.startsWith('!')).map(line => line.slice(1));
-  const copied = all(build!, 'COPY').flatMap(words => words.split(' ').slice(0, -1));
+  const copied = all(build!, 'COPY').filter(words => !words.startsWith('--from')).flatMap(words => words.split(' ').slice(0, -1));
   assert.deepEqual(copied.sort(), letIn.sort());
   for (const path of copied) cpSync(path, join(fresh, 'source', path), { recursive: true, filter: from => !/^(web|examples\/review)\/dist$/.test(from) });
   assert.match(output('make', ['-C', join(fresh, 'source'), '-n']), /LD release evidencectl/);
