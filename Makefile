@@ -24,6 +24,9 @@ require-plain-path = $(if $(strip $(word 2,x$($1)x) $(foreach each,$(SPECIAL_CHA
     $(error $1 is "$($1)". Choose a path without spaces and without any of $(SPECIAL_CHARACTERS)))
 $(call require-plain-path,BUILD)
 
+# Not empty if a goal needs the compiler and the libraries.
+BUILDS := $(filter-out help clean distclean format format-check arch-check tools-check uninstall,$(or $(MAKECMDGOALS),all))
+
 # mk/libraries names the pkg-config modules, for configure and for the fallback without it.
 PKG_CONFIG ?= pkg-config
 ifndef PKG_LIBS
@@ -31,9 +34,14 @@ MODULES    := $(shell PKG_CONFIG=$(PKG_CONFIG) sh mk/libraries)
 PKG_CFLAGS := $(shell $(PKG_CONFIG) --cflags $(MODULES))
 PKG_LIBS   := $(shell $(PKG_CONFIG) --libs $(MODULES))
 ifeq ($(PKG_LIBS),)
-ifneq ($(filter-out help clean distclean format format-check arch-check tools-check uninstall,$(or $(MAKECMDGOALS),all)),)
+ifneq ($(BUILDS),)
 $(error a library is missing; run: sh deploy/bootstrap)
 endif
+endif
+endif
+ifneq ($(BUILDS),)
+ifeq ($(shell [ "$$($(CC) -dumpversion | cut -d . -f 1)" -ge 16 ] && echo new),)
+$(error GCC 16 or later is required; run: sh deploy/bootstrap)
 endif
 endif
 # Older versions have a race in the hash memtable, in which a read misses a record.
@@ -77,7 +85,7 @@ if-web-changed = $(call if-changed,.*\.([cm]?[jt]sx?|json|yaml)|(web|examples/re
 WERROR  ?= $(if $(filter release,$(PROFILE)),,-Werror)
 WARNINGS = -Wall -Wextra $(WERROR) -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
            -Wcast-qual -Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wswitch-enum
-override CPPFLAGS += -D_GNU_SOURCE -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h
+override CPPFLAGS += -D_GNU_SOURCE -Iinclude -Isrc -I$(O)/gen --embed-dir=. -include evidenced/base/banned.h
 CFLAGS_BASE = -std=gnu23 -pipe -g -fno-common -fstack-protector-strong -fPIE $(WARNINGS)
 
 # A distribution may set another level.
@@ -103,7 +111,7 @@ LDFLAGS_tsan     = $(LDFLAGS_test) -fsanitize=thread
 LDFLAGS_coverage = --coverage
 LDFLAGS_fuzz     = -fsanitize=address,undefined
 ifeq ($(PROFILE),fuzz)
-CC = clang
+CC = clang-22
 endif
 ifneq ($(PROFILE),release)
 # Line tables are enough for backtraces and much cheaper to compile and link. For a debugger, pass CFLAGS=-g.

@@ -14,12 +14,12 @@ LINT_EXEMPT  := $(file <tools/lint/exempt)
 LINT_TESTS   := $(filter-out $(strip $(LINT_EXEMPT)),$(wildcard tools/*.c) $(call files-in,tests,*.[ch]))
 PRODUCT_SRCS  = $(LIB_SRCS) $(CTL_SRCS) src/main.c src/ctl.c
 LINT_SRCS     = $(PRODUCT_SRCS) $(filter %.c,$(LINT_TESTS))
-LINT_FLAGS    = $(CPPFLAGS) -DEVD_TEST=1 -std=gnu2x $(LIBRARY_CFLAGS)
+LINT_FLAGS    = $(CPPFLAGS) -DEVD_TEST=1 -std=gnu23 $(LIBRARY_CFLAGS)
 LINT_HEADERS  = (include/evidenced|src)/$(subst $() ,,$(addprefix |/,$(notdir $(filter %.h,$(LINT_TESTS)))))
 ANALYZED_SRCS = $(filter src/base/% src/domain/% src/synthesis/domain/% src/records/% src/migrations/readers/% src/synthesis/migrations/readers/%,$(LIB_SRCS))
 
 # $(call tidy,CHECKS TO LEAVE OUT,FLAGS) checks the files on its input. The cache spares those that have not changed.
-tidy = TIDY_HEADERS='$(LINT_HEADERS)' TIDY_VERSION="$$(clang-tidy --version | grep version)" \
+tidy = TIDY_HEADERS='$(LINT_HEADERS)' TIDY_VERSION="$$(clang-tidy-22 --version | grep version)" \
        xargs -P $(JOBS) -I{} tools/tidy '$(CACHE)/tidy' '$1' {} '$(CC)' $2 $(LINT_FLAGS)
 
 lint-tidy: $(GENERATED)

@@ -10,19 +10,7 @@ update-with = printf '%s\n' '$1' | cmp -s - $@ || { mkdir -p $(@D) && printf '%s
 $(O)/flags.stamp: FORCE
 	+@$(call update-with,$(STAMPED_FLAGS))
 
-# The daemon serves a script's folder, the form templates, the appraisal tools and the style of the reader's page from its own binary.
-FOLDER    = src/synthesis/formats/script/folder
-FOLDER_FILES = $(patsubst $(FOLDER)/%,$(O)/gen/%.inc,$(wildcard $(FOLDER)/*.R $(FOLDER)/*.py $(FOLDER)/*.Rproj))
-EMBEDDED  = $(FOLDER_FILES) $(patsubst %,$(O)/gen/%.inc,form_templates appraisal_tools reader_page_style)
-GENERATED = $(EMBEDDED) $(patsubst %,$(O)/gen/%.inc,vocabulary directories version)
-
-$(FOLDER_FILES): $(O)/gen/%.inc: $(FOLDER)/%
-$(O)/gen/form_templates.inc: src/commands/project/templates.json
-$(O)/gen/appraisal_tools.inc: src/domain/appraisal_tools/tools.json
-$(O)/gen/reader_page_style.inc: src/synthesis/formats/reader/page.css
-$(EMBEDDED):
-	@mkdir -p $(@D)
-	@od -An -v -tu1 $< | sed 's/[0-9][0-9]*/&,/g' > $@
+GENERATED = $(patsubst %,$(O)/gen/%.inc,vocabulary directories version)
 
 $(O)/gen/vocabulary.inc: $(VOCABULARY)
 	@mkdir -p $(@D)
@@ -50,12 +38,7 @@ JPEG_SRC   = src/synthesis/formats/figures/picture_jpeg.c
 JPEG_FLAGS = -include stdio.h -include jpeglib.h -include jerror.h
 $(O)/$(JPEG_SRC:.c=.o): private override CPPFLAGS := $(JPEG_FLAGS) $(CPPFLAGS)
 
-# ccache does not see the included file, nor link-time optimisation the symbols that are defined in assembly.
-$(O)/src/api/description.o: api/openapi.json api/openapi-core.json
-$(O)/src/api/description.o: private ALL_CFLAGS += -fno-lto
-$(O)/src/api/description.o: private CCACHE =
-
-# These two have flags of their own, and a test replaces the third at link time.
+# The first two have flags of their own, the third changes with every route, and a test replaces the last at link time.
 SINGLE_SRCS = $(XLSX_SRC) $(JPEG_SRC) src/api/description.c src/effects/password_hasher.c
 
 # $(call objects-of,SET): the objects of the sources in SET_SRCS.

@@ -86,7 +86,7 @@ check-sim-pairs-more: $(PAIRS)
 MUTATION_SETS = $(addprefix mutate-,sessions conformance workflow chain pairs locks revisions backfills)
 LOCK_TESTS    = $(addprefix $(O)/tests/unit/locks/test_,simulation coordinator)
 MAIN_ARCHIVE  = $(TEST_MAIN:.o=.a)
-COMPILE_MUTANT = $(CC) -D_GNU_SOURCE -DEVD_TEST=1 -w -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h $(LIBRARY_CFLAGS)
+COMPILE_MUTANT = $(CC) -std=gnu23 --embed-dir=. -D_GNU_SOURCE -DEVD_TEST=1 -w -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h $(LIBRARY_CFLAGS)
 MUTATE        = COMPILE='$(COMPILE_MUTANT)' LINK='$(CC) $(ALL_LDFLAGS)' EVIDENCED_TEST_STORE=simulated \
                 LIBS='$(filter-out %/main.o,$(SIM_OBJS) $(CHAIN_OBJS) $(PAIRS_OBJS)) $(SUPPORT_OBJS) $(LIB) $(MAIN_ARCHIVE) $(TEST_LIBS)' \
                 tests/support/mutate tests/sim/mutations/$(@:mutate-%=%) $(O)/$@

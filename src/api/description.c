@@ -1,12 +1,11 @@
 #include "description.h"
 
-/* The assembler copies the file in, so a description is served without the console and always matches the program. */
-#define EMBED(name, path)                                                                                              \
-    __asm__(".pushsection .rodata\n"                                                                                   \
-            ".globl " #name "_bytes, " #name "_size_bytes\n" #name "_bytes:\n"                                         \
-            ".incbin \"" path "\"\n"                                                                                   \
-            "1: .balign 4\n" #name "_size_bytes: .4byte 1b - " #name "_bytes\n"                                        \
-            ".popsection\n")
+static const unsigned char whole[] = {
+#embed "api/openapi.json"
+};
+static const unsigned char core[] = {
+#embed "api/openapi-core.json"
+};
 
-EMBED(evd_description, "api/openapi.json");
-EMBED(evd_core_description, "api/openapi-core.json");
+const struct evd_text evd_description = {(const char *)whole, sizeof whole};
+const struct evd_text evd_core_description = {(const char *)core, sizeof core};

@@ -59,12 +59,11 @@ static struct evd_edge_reply *version_page(struct evd_edge_request *request) {
 }
 
 static struct evd_edge_reply *description_page(struct evd_edge_request *request) {
-    return text_page(request, "application/json", (struct evd_text){evd_description_bytes, evd_description_size_bytes});
+    return text_page(request, "application/json", evd_description);
 }
 
 static struct evd_edge_reply *core_description_page(struct evd_edge_request *request) {
-    return text_page(request, "application/json",
-                     (struct evd_text){evd_core_description_bytes, evd_core_description_size_bytes});
+    return text_page(request, "application/json", evd_core_description);
 }
 
 static struct evd_edge_reply *problem_page(struct evd_edge_request *request, enum evd_outcome_code code) {

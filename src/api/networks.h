@@ -7,7 +7,6 @@
 #include "evidenced/base/text.h"
 #include "evidenced/base/uuid.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -11,7 +11,6 @@
 
 #include <assert.h>
 #include <pthread.h>
-#include <stdalign.h>
 #include <stdatomic.h>
 
 enum { WAYS = 8, STRIPES = 64, CACHE_LINE_BYTES = 64, GENERATION_NONE = 0, GENERATION_FIRST = 1 };

@@ -5,7 +5,6 @@
 #include "evidenced/base/sanitizer.h"
 
 #include <assert.h>
-#include <stdalign.h>
 
 /*
  * ASan sees a block as one object, so the arena poisons all of it that is not allocated. Blocks and offsets are then

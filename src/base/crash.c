@@ -39,7 +39,7 @@ static void choose(void) {
     atomic_store(&passes_left, passes);
 }
 
-static _Thread_local bool is_muted;
+static thread_local bool is_muted;
 
 void evd_crash_points_mute(bool muted) {
     is_muted = muted;

@@ -24,7 +24,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-_Static_assert(EVD_LOG_LINE_BYTES <= PIPE_BUF, "a line is written to a pipe whole or not at all");
+static_assert(EVD_LOG_LINE_BYTES <= PIPE_BUF, "a line is written to a pipe whole or not at all");
 
 enum { REST_MS = 10, POLL_MS = 50, GRACE_MS = 200, NOTICE_BYTES = 256 };
 

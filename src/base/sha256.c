@@ -6,8 +6,8 @@
 #include <endian.h>
 #include <openssl/sha.h>
 
-_Static_assert(sizeof(SHA256_CTX) <= sizeof(struct evd_sha256_running), "OpenSSL's state fits");
-_Static_assert(_Alignof(SHA256_CTX) <= _Alignof(struct evd_sha256_running), "and lies where it may");
+static_assert(sizeof(SHA256_CTX) <= sizeof(struct evd_sha256_running), "OpenSSL's state fits");
+static_assert(alignof(SHA256_CTX) <= alignof(struct evd_sha256_running), "and lies where it may");
 
 enum { GATHERED_BYTES = 256 };
 

@@ -14,7 +14,7 @@ struct schedule {
     uint64_t slice_ns, deadline_ns, period_ns;
 };
 
-static _Thread_local bool is_giving_way;
+static thread_local bool is_giving_way;
 
 void evd_thread_give_way(bool gives_way) {
     struct schedule schedule = {0};

@@ -4,7 +4,6 @@
 #ifndef EVIDENCED_SRC_CTL_INTERRUPT_H
 #define EVIDENCED_SRC_CTL_INTERRUPT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /** From now on. A second signal ends the program at once. */

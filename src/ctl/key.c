@@ -61,4 +61,4 @@ const struct evd_ctl_verb evd_ctl_verb_token = {
     .run = token,
 };
 
-_Static_assert(EVD_MINT_LIFE_SECONDS == 31622400, "options.def says so");
+static_assert(EVD_MINT_LIFE_SECONDS == 31622400, "options.def says so");

@@ -4,7 +4,6 @@
 #ifndef EVIDENCED_SRC_CTL_PROGRESS_H
 #define EVIDENCED_SRC_CTL_PROGRESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct evd_ctl_progress {

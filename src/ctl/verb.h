@@ -4,7 +4,6 @@
 #ifndef EVIDENCED_SRC_CTL_VERB_H
 #define EVIDENCED_SRC_CTL_VERB_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -24,7 +23,7 @@ enum evd_ctl_option {
 };
 
 typedef __uint128_t evd_ctl_option_set;
-_Static_assert(EVD_CTL_OPTION_COUNT <= 128, "a verb's options are a set of 128 bits");
+static_assert(EVD_CTL_OPTION_COUNT <= 128, "a verb's options are a set of 128 bits");
 #define EVD_CTL_TAKES(id) ((evd_ctl_option_set)1 << EVD_CTL_OPTION_##id)
 
 /* What every verb takes that asks the service; and one that changes something, which carries a key. */

@@ -8,7 +8,6 @@
 #ifndef EVIDENCED_HTTP_SYSTEMD_H
 #define EVIDENCED_HTTP_SYSTEMD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { EVD_SYSTEMD_WHERE_BYTES = 16, EVD_SYSTEMD_STATE_BYTES = 256 };

@@ -7,7 +7,7 @@
 
 enum { QUEUE_JOBS = 16 };
 
-_Static_assert(EVD_PASSWORD_HASH_BYTES == crypto_pwhash_STRBYTES, "a job holds any hash");
+static_assert(EVD_PASSWORD_HASH_BYTES == crypto_pwhash_STRBYTES, "a job holds any hash");
 
 struct evd_password_hasher {
     pthread_t thread;

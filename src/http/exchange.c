@@ -17,7 +17,7 @@
 
 #include <assert.h>
 
-_Static_assert(offsetof(struct evd_http_private, shown) == 0, "the one is found from the other");
+static_assert(offsetof(struct evd_http_private, shown) == 0, "the one is found from the other");
 
 static const struct evd_http_private *private_of(const struct evd_http_exchange *shown) {
     return (const struct evd_http_private *)shown;

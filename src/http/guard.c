@@ -52,7 +52,7 @@ static bool is_folded(struct evd_text name, struct evd_text original) {
 }
 
 static struct evd_guard_refusal check_fields(const struct evd_guard_head *head) {
-    _Static_assert(EVD_GUARD_FIELDS == 100 && EVD_GUARD_HEAD_BYTES == 24576, "the messages name the limits");
+    static_assert(EVD_GUARD_FIELDS == 100 && EVD_GUARD_HEAD_BYTES == 24576, "the messages name the limits");
     if (head->field_count > EVD_GUARD_FIELDS) return refuse(431, "The request exceeds the limit of 100 headers.");
     if (head->size_bytes > EVD_GUARD_HEAD_BYTES)
         return refuse(431, "The request headers exceed the limit of 24576 bytes.");

@@ -32,7 +32,7 @@ void evd_http_linger(struct evd_http_server *server, int fd) {
 
 /* Reads and discards pending input. Returns true once the client has closed the connection, or it has failed. */
 static bool drop_what_came(int fd) {
-    static _Thread_local char unwanted[16384];
+    static thread_local char unwanted[16384];
     for (int i = 0; i < READS_A_ROUND; i++) {
         ssize_t got = recv(fd, unwanted, sizeof unwanted, MSG_DONTWAIT);
         if (got == 0) return true;

@@ -4,7 +4,6 @@
 #ifndef EVIDENCED_HTTP_LISTEN_H
 #define EVIDENCED_HTTP_LISTEN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/stat.h>
 #include <sys/un.h>

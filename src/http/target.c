@@ -3,9 +3,9 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/limits.h"
 
-_Static_assert(EVD_LIMIT_PATH_BYTES * 3 < EVD_TARGET_BYTES, "a path of nothing but escapes fits");
-_Static_assert(EVD_LIMIT_PATH_BYTES == 2048 && EVD_TARGET_BYTES == 8192 && EVD_LIMIT_QUERY_PARAMETERS == 64,
-               "the messages name the limits");
+static_assert(EVD_LIMIT_PATH_BYTES * 3 < EVD_TARGET_BYTES, "a path of nothing but escapes fits");
+static_assert(EVD_LIMIT_PATH_BYTES == 2048 && EVD_TARGET_BYTES == 8192 && EVD_LIMIT_QUERY_PARAMETERS == 64,
+              "the messages name the limits");
 
 static const struct evd_guard_refusal malformed = {400, "The request URL is malformed."};
 static const struct evd_guard_refusal long_path = {414, "The path exceeds the limit of 2048 bytes."};

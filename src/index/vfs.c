@@ -23,7 +23,7 @@ struct shim_file {
 };
 
 static sqlite3_vfs shim_vfs, *plain_vfs;
-static _Thread_local bool paces_writes;
+static thread_local bool paces_writes;
 
 static struct shim_file *shim(sqlite3_file *file) {
     return (struct shim_file *)file;

@@ -12,7 +12,7 @@ struct __attribute__((packed)) frame {
     evd_uuid digest, project, study, caller, lock_id;
     uint64_t numbers[8];
 };
-_Static_assert(sizeof(struct frame) == EVD_LOCK_FRAME_BYTES, "the declared frame size is the real one");
+static_assert(sizeof(struct frame) == EVD_LOCK_FRAME_BYTES, "the declared frame size is the real one");
 
 #define NUMBERS_OF(message)                                                                                            \
     {                                                                                                                  \

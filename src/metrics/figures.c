@@ -131,7 +131,7 @@ static bool has_outcome(const struct evd_figures *figures, size_t command, enum 
 }
 
 /* The callback is only asked while the families are declared, by the thread that declares them. */
-static _Thread_local const struct evd_figures *declaring;
+static thread_local const struct evd_figures *declaring;
 
 static bool can_meet(size_t command, size_t outcome) {
     return has_outcome(declaring, command, (enum evd_outcome_code)outcome);
@@ -141,6 +141,7 @@ static double resident_bytes(void) {
     FILE *file = fopen("/proc/self/statm", "re");
     unsigned long long pages = 0;
     if (file == NULL) return 0;
+    // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): the kernel writes it
     if (fscanf(file, "%*u %llu", &pages) != 1) pages = 0;
     (void)fclose(file);
     return (double)pages * (double)sysconf(_SC_PAGESIZE);

@@ -28,7 +28,7 @@ static const struct {
                {50000, "0.05"}, {100000, "0.1"}, {200000, "0.2"},  {500000, "0.5"}, {1000000, "1"},
                {2000000, "2"},  {5000000, "5"},  {10000000, "10"}, {30000000, "30"}};
 
-_Static_assert(EVD_COUNT_OF(buckets) == EVD_METRICS_BUCKETS, "as many as the header says");
+static_assert(EVD_COUNT_OF(buckets) == EVD_METRICS_BUCKETS, "as many as the header says");
 
 struct distribution {
     atomic_uint_least64_t buckets[EVD_METRICS_BUCKETS + 1]; /* not cumulative; the last is +Inf */

@@ -58,7 +58,7 @@ static struct columns number_columns(struct evd_model *model, const struct sampl
 /* liblinear wants ascending indices. A radix sort, because qsort would take longer than the fit. */
 static void sort_nodes(struct feature_node *nodes, size_t count, struct feature_node *spare) {
     enum { DIGIT_BITS = 6, DIGITS = 1U << DIGIT_BITS, INDEX_BITS = 32 - EVD_COUNT_BITS };
-    _Static_assert(INDEX_BITS % (2 * DIGIT_BITS) == 0, "an even number of passes ends in `nodes`");
+    static_assert(INDEX_BITS % (2 * DIGIT_BITS) == 0, "an even number of passes ends in `nodes`");
     for (unsigned shift = 0; shift < INDEX_BITS; shift += DIGIT_BITS) {
         size_t starts[DIGITS + 1] = {0};
         for (size_t i = 0; i < count; i++)

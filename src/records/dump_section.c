@@ -13,7 +13,7 @@
      (in) == EVD_IN_JOB_CHECKPOINT)
 
 #define EVD_COLLECTION(type, COLLECTION, number, name)                                                                 \
-    _Static_assert((number) < EVD_COLLECTION_OUTSIDE || TRAVELS(number) || STAYS(number), "does a dump hold " name "?");
+    static_assert((number) < EVD_COLLECTION_OUTSIDE || TRAVELS(number) || STAYS(number), "does a dump hold " name "?");
 #include "records/catalogue.def"
 #undef EVD_COLLECTION
 

@@ -9,7 +9,7 @@
 static bool (*interceptor)(void);
 
 /* jansson's allocator is global. Outside a parse it remains malloc. */
-static _Thread_local struct evd_arena *parse_arena;
+static thread_local struct evd_arena *parse_arena;
 
 static void *allocate(size_t size_bytes) {
     struct evd_arena *arena = parse_arena;

@@ -4,9 +4,9 @@
 #include "evidenced/store/level.h"
 #include "runtime/private.h"
 
-_Static_assert((int)EVD_EMBEDDED_FORMAT == EVD_RECORDS_LEVEL + EVD_EMBEDDED_FORMAT_ABOVE_LEVEL &&
-                   (int)EVD_EMBEDDED_FLOOR_FORMAT == EVD_RECORDS_FLOOR + EVD_EMBEDDED_FORMAT_ABOVE_LEVEL,
-               "each level has its embedded format");
+static_assert((int)EVD_EMBEDDED_FORMAT == EVD_RECORDS_LEVEL + EVD_EMBEDDED_FORMAT_ABOVE_LEVEL &&
+                  (int)EVD_EMBEDDED_FLOOR_FORMAT == EVD_RECORDS_FLOOR + EVD_EMBEDDED_FORMAT_ABOVE_LEVEL,
+              "each level has its embedded format");
 
 int evd_call_format_level(const struct evd_call *call) {
     return evd_store_format_level(call->runtime->options.store);

@@ -45,7 +45,8 @@ void evd_memory_leave(struct evd_call *call) {
 
 struct evd_outcome evd_memory_exhaustion(const struct evd_call *call) {
     const struct evd_budget_account *account = call->arena->account;
-    switch (account == NULL ? EVD_BUDGET_NOT_REFUSED : account->refusal) {
+    const enum evd_budget_refusal refusal = account == NULL ? EVD_BUDGET_NOT_REFUSED : account->refusal;
+    switch (refusal) {
     case EVD_BUDGET_NOT_REFUSED: break;
     case EVD_BUDGET_BUSY:
         evd_result_cache_shrink(

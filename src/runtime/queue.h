@@ -19,7 +19,6 @@
 
 #include "evidenced/runtime/task.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/queue.h>

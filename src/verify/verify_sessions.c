@@ -10,7 +10,7 @@
 
 /* All heads of a study's form are judged together: more are read than there may be of one. */
 enum { HEADS = 500, DRAFTS = 8 };
-_Static_assert(EVD_LIMIT_SESSION_HEADS < HEADS, "a study's form fits a page");
+static_assert(EVD_LIMIT_SESSION_HEADS < HEADS, "a study's form fits a page");
 
 struct session_parts {
     const struct evd_study *study;

@@ -12,9 +12,9 @@
 
 enum { IDENTIFIERS = 4, MOST_MEMBERS = 10000 }; /* of a page; one study's whatever they are */
 
-_Static_assert(EVD_LIMIT_SUMMARY_FORMS *EVD_LIMIT_SUMMARY_MEMBERS + IDENTIFIERS <= EVD_LIMIT_READ_KEYS,
-               "one study's members can be read at once");
-_Static_assert(MOST_MEMBERS + (IDENTIFIERS + 1) * EVD_LIMIT_PAGE <= EVD_LIMIT_READ_KEYS, "and a page's");
+static_assert(EVD_LIMIT_SUMMARY_FORMS * EVD_LIMIT_SUMMARY_MEMBERS + IDENTIFIERS <= EVD_LIMIT_READ_KEYS,
+              "one study's members can be read at once");
+static_assert(MOST_MEMBERS + (IDENTIFIERS + 1) * EVD_LIMIT_PAGE <= EVD_LIMIT_READ_KEYS, "and a page's");
 
 static struct evd_text identifier_of(const struct evd_study *study, enum evd_identity_kind kind) {
     switch (kind) {

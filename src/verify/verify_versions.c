@@ -11,7 +11,7 @@
 #include "verify/verify.h"
 
 enum { VERSIONS = 16, MOST_CHANGED = 2000 }; /* of a page; one version's whatever they are */
-_Static_assert(EVD_LIMIT_PINS * 2 <= EVD_LIMIT_READ_KEYS, "the heads and predecessors of a page's answers");
+static_assert(EVD_LIMIT_PINS * 2 <= EVD_LIMIT_READ_KEYS, "the heads and predecessors of a page's answers");
 
 struct revision_parts {
     struct evd_pin pin;

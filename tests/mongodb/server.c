@@ -19,6 +19,7 @@ static unsigned run_script(const char *action, const char *options) {
     char line[32] = "";
     char *command = bson_strdup_printf("tests/support/mongodb-server %s \"$EVIDENCED_TEST_MONGODB_LEASES\" mongod %s",
                                        action, options);
+    // NOLINTNEXTLINE(bugprone-command-processor): the test's own command
     FILE *output = popen(command, "r");
     bool printed = output != NULL && fgets(line, sizeof line, output) != NULL;
     int status = output == NULL ? -1 : pclose(output);
@@ -120,6 +121,7 @@ void server_step_up(void) {
 }
 
 int server_run_tests(const char *suite, const TTest *const *tests, size_t count) {
+    // NOLINTNEXTLINE(bugprone-command-processor): the test's own command
     if (system("command -v mongod >/dev/null") != 0) {
         (void)printf("skipped: %s needs mongod on the PATH\n0 passed, 0 failed\n", suite);
         return getenv("EVIDENCED_TEST_REQUIRE_MONGODB") == NULL ? EXIT_SUCCESS : EXIT_FAILURE;

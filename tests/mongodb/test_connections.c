@@ -33,6 +33,7 @@ static char *certificate_new(void) {
         bson_strdup_printf("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes "
                            "-subj /O=test/CN=test -addext subjectAltName=IP:127.0.0.1 -keyout - >'%s' 2>/dev/null",
                            path);
+    // NOLINTNEXTLINE(bugprone-command-processor): the test's own command
     ck_assert_int_eq(system(command), 0);
     bson_free(command);
     return path;

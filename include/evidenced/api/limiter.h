@@ -10,7 +10,6 @@
 
 #include "evidenced/base/uuid.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

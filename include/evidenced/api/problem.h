@@ -11,7 +11,6 @@
 #include "evidenced/base/uuid.h"
 #include "evidenced/domain/outcome.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct evd_buffer;

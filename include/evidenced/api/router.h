@@ -10,7 +10,6 @@
 
 #include "evidenced/runtime/call.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct evd_router;

@@ -16,7 +16,6 @@
 #include "evidenced/auth/token.h"
 #include "evidenced/base/sha256.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

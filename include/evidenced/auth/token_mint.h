@@ -10,7 +10,6 @@
 #include "evidenced/base/limits.h"
 #include "evidenced/base/text.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct evd_jwks;

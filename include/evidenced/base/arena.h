@@ -10,7 +10,6 @@
 #define EVIDENCED_BASE_ARENA_H
 
 #include <setjmp.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

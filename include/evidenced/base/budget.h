@@ -16,7 +16,6 @@
 #ifndef EVIDENCED_BASE_BUDGET_H
 #define EVIDENCED_BASE_BUDGET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

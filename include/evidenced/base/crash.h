@@ -7,8 +7,6 @@
 #ifndef EVIDENCED_BASE_CRASH_H
 #define EVIDENCED_BASE_CRASH_H
 
-#include <stdbool.h>
-
 #define EVD_CRASH_POINTS(X)                                                                                            \
     X(ATTEMPT_REGISTERED, "attempt-registered", "the attempt is registered in flight, nothing was read")               \
     X(SNAPSHOT_READ, "snapshot-read", "the snapshot was read, nothing was decided")                                    \

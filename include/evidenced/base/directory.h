@@ -2,8 +2,6 @@
 #ifndef EVIDENCED_BASE_DIRECTORY_H
 #define EVIDENCED_BASE_DIRECTORY_H
 
-#include <stdbool.h>
-
 /** False, with errno set: it cannot be opened or synced. */
 bool evd_directory_sync(const char *path);
 

@@ -200,25 +200,24 @@
 #define EVD_LIMIT_SYNTHESES           100           /* of one project */
 #define EVD_LIMIT_SYNTHESIS_SET_BYTES (2 * EVD_MIB) /* of all their definitions */
 
-_Static_assert(EVD_LIMIT_DRAFT_CONTENT_BYTES < EVD_LIMIT_COMMAND_BODY_BYTES, "what a draft holds can always be saved");
-_Static_assert(EVD_LIMIT_BACKOFF_LARGEST_MS *EVD_LIMIT_ATTEMPTS <= EVD_LIMIT_DEADLINE_MS, "attempts fit the deadline");
-_Static_assert(EVD_LIMIT_COMMAND_BODY_BYTES + EVD_LIMIT_PINS * 64 <= EVD_LIMIT_RECEIPT_BYTES,
-               "every Save that can be asked for can be answered: its places again, and an id for each");
-_Static_assert(EVD_LIMIT_PINS * 3 + EVD_LIMIT_EXPOSURES + 100 <= EVD_LIMIT_WRITES,
-               "a Save of all pins fits one commit");
-_Static_assert(EVD_LIMIT_PINS * 2 + EVD_LIMIT_EXPOSURES + EVD_LIMIT_BOUND_STAGES + 100 <= EVD_LIMIT_READ_KEYS,
-               "two records of each pin, and what was shown beside them, are read at once");
-_Static_assert(EVD_LIMIT_SUMMARY_MEMBERS <= EVD_LIMIT_SESSION_HEADS, "members are sessions");
-_Static_assert(EVD_LIMIT_PINS * 32 < EVD_LIMIT_DOCUMENT_BYTES, "a pin map is one document");
-_Static_assert(EVD_LIMIT_STUDY_LABELS + 8 <= EVD_LIMIT_QUERY_PARAMETERS, "an import can name all its label columns");
-_Static_assert(EVD_LIMIT_IMPORT_BODY_BYTES < EVD_LIMIT_SPOOL_BYTES, "the largest body fits the spool");
-_Static_assert(EVD_LIMIT_FILE_BYTES < EVD_LIMIT_SPOOL_BYTES, "the largest file fits the spool");
-_Static_assert(EVD_LIMIT_CAPACITY <= EVD_LIMIT_SUMMARY_MEMBERS, "a full form fits its summary");
+static_assert(EVD_LIMIT_DRAFT_CONTENT_BYTES < EVD_LIMIT_COMMAND_BODY_BYTES, "what a draft holds can always be saved");
+static_assert(EVD_LIMIT_BACKOFF_LARGEST_MS * EVD_LIMIT_ATTEMPTS <= EVD_LIMIT_DEADLINE_MS, "attempts fit the deadline");
+static_assert(EVD_LIMIT_COMMAND_BODY_BYTES + EVD_LIMIT_PINS * 64 <= EVD_LIMIT_RECEIPT_BYTES,
+              "every Save that can be asked for can be answered: its places again, and an id for each");
+static_assert(EVD_LIMIT_PINS * 3 + EVD_LIMIT_EXPOSURES + 100 <= EVD_LIMIT_WRITES, "a Save of all pins fits one commit");
+static_assert(EVD_LIMIT_PINS * 2 + EVD_LIMIT_EXPOSURES + EVD_LIMIT_BOUND_STAGES + 100 <= EVD_LIMIT_READ_KEYS,
+              "two records of each pin, and what was shown beside them, are read at once");
+static_assert(EVD_LIMIT_SUMMARY_MEMBERS <= EVD_LIMIT_SESSION_HEADS, "members are sessions");
+static_assert(EVD_LIMIT_PINS * 32 < EVD_LIMIT_DOCUMENT_BYTES, "a pin map is one document");
+static_assert(EVD_LIMIT_STUDY_LABELS + 8 <= EVD_LIMIT_QUERY_PARAMETERS, "an import can name all its label columns");
+static_assert(EVD_LIMIT_IMPORT_BODY_BYTES < EVD_LIMIT_SPOOL_BYTES, "the largest body fits the spool");
+static_assert(EVD_LIMIT_FILE_BYTES < EVD_LIMIT_SPOOL_BYTES, "the largest file fits the spool");
+static_assert(EVD_LIMIT_CAPACITY <= EVD_LIMIT_SUMMARY_MEMBERS, "a full form fits its summary");
 
-_Static_assert(EVD_LIMIT_IMPORT_BODY_BYTES < EVD_LIMIT_IMPORT_KEPT_BYTES, "the largest file can be kept");
-_Static_assert(EVD_LIMIT_KEPT_LOADS * 3 * EVD_LIMIT_IMPORT_LINE_BYTES < EVD_LIMIT_DOCUMENT_BYTES,
-               "the recipes and answers of the kept loads are one document");
-_Static_assert(EVD_LIMIT_IMPORT_BATCH_BYTES <= EVD_LIMIT_DOCUMENT_BYTES / 2, "a batch is one document");
-_Static_assert(EVD_LIMIT_IMPORT_BATCH * 24 + 100 <= EVD_LIMIT_WRITES, "a batch's studies fit one commit");
+static_assert(EVD_LIMIT_IMPORT_BODY_BYTES < EVD_LIMIT_IMPORT_KEPT_BYTES, "the largest file can be kept");
+static_assert(EVD_LIMIT_KEPT_LOADS * 3 * EVD_LIMIT_IMPORT_LINE_BYTES < EVD_LIMIT_DOCUMENT_BYTES,
+              "the recipes and answers of the kept loads are one document");
+static_assert(EVD_LIMIT_IMPORT_BATCH_BYTES <= EVD_LIMIT_DOCUMENT_BYTES / 2, "a batch is one document");
+static_assert(EVD_LIMIT_IMPORT_BATCH * 24 + 100 <= EVD_LIMIT_WRITES, "a batch's studies fit one commit");
 
 #endif

@@ -9,7 +9,6 @@
 #ifndef EVIDENCED_BASE_PACER_H
 #define EVIDENCED_BASE_PACER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum {

@@ -7,7 +7,6 @@
 #ifndef EVIDENCED_BASE_STAMP_H
 #define EVIDENCED_BASE_STAMP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef uint64_t evd_stamp;

@@ -5,7 +5,6 @@
 #define EVIDENCED_BASE_TEXT_H
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,8 +2,6 @@
 #ifndef EVIDENCED_BASE_THREAD_H
 #define EVIDENCED_BASE_THREAD_H
 
-#include <stdbool.h>
-
 enum { EVD_THREAD_LONG_SLICE_NS = 20000000 };
 
 /**

@@ -6,7 +6,6 @@
 
 #include "evidenced/base/text.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

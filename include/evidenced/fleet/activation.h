@@ -2,7 +2,6 @@
 #ifndef EVIDENCED_DOMAIN_ACTIVATION_H
 #define EVIDENCED_DOMAIN_ACTIVATION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct evd_activation_facts {

@@ -19,7 +19,6 @@
 #include "evidenced/base/uuid.h"
 #include "evidenced/runtime/runtime.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -10,8 +10,6 @@
 
 #include "evidenced/base/text.h"
 
-#include <stdbool.h>
-
 struct evd_buffer;
 
 struct evd_csv_writer {

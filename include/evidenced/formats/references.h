@@ -15,7 +15,6 @@
 #include "evidenced/formats/table.h"
 #include "evidenced/records/dictionary.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -24,7 +24,6 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/text.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

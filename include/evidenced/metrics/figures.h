@@ -11,7 +11,6 @@
 
 #include "evidenced/domain/outcome.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

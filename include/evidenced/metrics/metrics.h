@@ -11,7 +11,6 @@
 #ifndef EVIDENCED_METRICS_METRICS_H
 #define EVIDENCED_METRICS_METRICS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -20,6 +20,6 @@ enum {
     EVD_RECORDS_FLOOR = 9   /* the lowest level at which this version writes, which is that of the previous release */
 };
 
-_Static_assert(EVD_RECORDS_FLOOR <= EVD_RECORDS_LEVEL, "this version may write beside itself");
+static_assert(EVD_RECORDS_FLOOR <= EVD_RECORDS_LEVEL, "this version may write beside itself");
 
 #endif

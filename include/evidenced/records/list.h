@@ -18,23 +18,23 @@ void *evd_list_put(struct evd_arena *arena, const void *items, size_t *count, si
  */
 #define EVD_LIST_APPEND(arena, list) EVD_ARRAY_APPEND(arena, (list).items, (list).count)
 #define EVD_ARRAY_APPEND(arena, items, count)                                                                          \
-    ((items) = evd_list_grow((arena), (items), (count), sizeof(__typeof__(*(items)))), &(items)[(count)++])
+    ((items) = evd_list_grow((arena), (items), (count), sizeof(typeof(*(items)))), &(items)[(count)++])
 
 void *evd_list_grow(struct evd_arena *arena, void *items, size_t count, size_t item_bytes);
 
 /** A copy of the array, followed by `room` zeroed elements. Never NULL. */
 #define EVD_ARRAY_COPY(arena, items, count, room)                                                                      \
-    evd_list_copy((arena), (items), (count), (room), sizeof(__typeof__(*(items))))
+    evd_list_copy((arena), (items), (count), (room), sizeof(typeof(*(items))))
 
 void *evd_list_copy(struct evd_arena *arena, const void *items, size_t count, size_t room, size_t item_bytes);
 
 /** The first element whose `member`, an id or a text, equals `key`. NULL if there is none. Borrows. */
 #define EVD_LIST_FIND(list, member, key) EVD_ARRAY_FIND((list).items, (list).count, member, key)
 #define EVD_ARRAY_FIND(items, count, member, key)                                                                      \
-    ((const __typeof__(*(items)) *)_Generic((items)->member, evd_uuid                                                  \
-                                            : evd_list_find_id, struct evd_text                                        \
-                                            : evd_list_find_text)((items), (count), sizeof *(items),                   \
-                                                                  offsetof(__typeof__(*(items)), member), (key)))
+    ((const typeof(*(items)) *)_Generic((items)->member, evd_uuid                                                      \
+                                        : evd_list_find_id, struct evd_text                                            \
+                                        : evd_list_find_text)((items), (count), sizeof *(items),                       \
+                                                              offsetof(typeof(*(items)), member), (key)))
 
 const void *evd_list_find_id(const void *items, size_t count, size_t item_bytes, size_t offset, evd_uuid key);
 const void *evd_list_find_text(const void *items, size_t count, size_t item_bytes, size_t offset, struct evd_text key);

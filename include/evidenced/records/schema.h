@@ -36,7 +36,6 @@
 #include "evidenced/base/uuid.h"
 #include "evidenced/store/store.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

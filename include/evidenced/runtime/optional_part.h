@@ -2,8 +2,6 @@
 #ifndef EVIDENCED_RUNTIME_OPTIONAL_PART_H
 #define EVIDENCED_RUNTIME_OPTIONAL_PART_H
 
-#include <stdbool.h>
-
 struct evd_call;
 
 /**

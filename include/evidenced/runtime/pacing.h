@@ -5,7 +5,6 @@
 #ifndef EVIDENCED_RUNTIME_PACING_H
 #define EVIDENCED_RUNTIME_PACING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct evd_call;

@@ -4,7 +4,6 @@
 
 #include "evidenced/base/uuid.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum evd_task_drop {

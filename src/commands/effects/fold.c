@@ -5,7 +5,7 @@
 #include "evidenced/workflow/study_update.h"
 
 enum { FOLD_RECORDS = 1000, FOLD_PERIOD_MS = 2000 };
-_Static_assert(EVD_LIMIT_READ_KEYS + FOLD_RECORDS <= EVD_LIMIT_WRITES, "a fold fits one commit");
+static_assert(EVD_LIMIT_READ_KEYS + FOLD_RECORDS <= EVD_LIMIT_WRITES, "a fold fits one commit");
 
 struct fold {
     struct evd_pending pending;

@@ -9,7 +9,7 @@
 #include "evidenced/workflow/lineage.h"
 
 enum { BATCH = 32, BATCH_ANSWERS = 1000 };
-_Static_assert((EVD_LIMIT_PINS + BATCH_ANSWERS) * 2 + BATCH * 200 <= EVD_LIMIT_WRITES, "a batch fits one commit");
+static_assert((EVD_LIMIT_PINS + BATCH_ANSWERS) * 2 + BATCH * 200 <= EVD_LIMIT_WRITES, "a batch fits one commit");
 
 struct batch {
     const struct evd_study *studies[BATCH];

@@ -3,7 +3,7 @@
 #include "evidenced/workflow/discontinuity.h"
 
 enum { AUDIT_PAGE = 40, SHOWN_RESPONSE_BYTES = 2048 };
-_Static_assert((AUDIT_PAGE + 4) * EVD_LIMIT_RECEIPT_BYTES < EVD_LIMIT_CALL_ARENA_BYTES, "each entry holds a receipt");
+static_assert((AUDIT_PAGE + 4) * EVD_LIMIT_RECEIPT_BYTES < EVD_LIMIT_CALL_ARENA_BYTES, "each entry holds a receipt");
 
 static void show_entry(struct evd_call *call, const struct evd_record *record, size_t at, void *ret_item) {
     const struct evd_command_ledger *ledger = (const struct evd_command_ledger *)record;

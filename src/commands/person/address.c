@@ -6,7 +6,7 @@
 
 #include <assert.h>
 
-_Static_assert((int)EVD_LINK_ADDRESS_BYTES == (int)EVD_MAIL_ADDRESS_BYTES, "a queued mail holds any address");
+static_assert((int)EVD_LINK_ADDRESS_BYTES == (int)EVD_MAIL_ADDRESS_BYTES, "a queued mail holds any address");
 
 static void copy_text(struct evd_text text, char *to, size_t capacity_bytes) {
     assert(text.size_bytes < capacity_bytes);

@@ -8,9 +8,8 @@
 
 #include <assert.h>
 
-/* The Makefile turns templates.json into a list of bytes. */
 static const unsigned char data[] = {
-#include "form_templates.inc"
+#embed "src/commands/project/templates.json"
 };
 
 /* A template's own questions come first. If it has any, the last is the list of the results that the tool judges. */

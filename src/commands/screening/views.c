@@ -11,8 +11,7 @@
 #include "evidenced/workflow/study_update.h"
 
 enum { CONFLICT_PAGE = 100 };
-_Static_assert((EVD_LIMIT_SUMMARY_MEMBERS + 1) * CONFLICT_PAGE <= EVD_LIMIT_READ_KEYS,
-               "a page's decisions fit one get");
+static_assert((EVD_LIMIT_SUMMARY_MEMBERS + 1) * CONFLICT_PAGE <= EVD_LIMIT_READ_KEYS, "a page's decisions fit one get");
 
 struct evd_decision_view *evd_decision_view_of(struct evd_call *call, const struct evd_decision *decision) {
     if (decision == NULL) return NULL;

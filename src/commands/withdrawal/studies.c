@@ -7,7 +7,7 @@
 #include <assert.h>
 
 enum { BATCH = 50 };
-_Static_assert(BATCH *EVD_LIMIT_SUMMARY_FORMS * 3 <= EVD_LIMIT_READ_KEYS, "a batch's sources fit one get");
+static_assert(BATCH * EVD_LIMIT_SUMMARY_FORMS * 3 <= EVD_LIMIT_READ_KEYS, "a batch's sources fit one get");
 
 /* A study with work of the member. The arrays are parallel to the profiles or the tasks of its summary. */
 struct item {

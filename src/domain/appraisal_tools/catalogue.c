@@ -9,9 +9,8 @@
 #include "evidenced/records/schema_define.h"
 #undef EVD_SCHEMA_FILE
 
-/* The Makefile turns tools.json into a list of bytes. */
 static const unsigned char data[] = {
-#include "appraisal_tools.inc"
+#embed "src/domain/appraisal_tools/tools.json"
 };
 
 struct evd_tool_catalogue evd_tool_catalogue_load(struct evd_arena *arena) {

@@ -110,7 +110,7 @@ static void check_content(const struct evd_answer_subject *subject, const struct
             check_chosen(subject, value->boolean);
             return;
         }
-        __attribute__((fallthrough));
+        [[fallthrough]];
     case EVD_QUESTION_REFERENCE:
     case EVD_QUESTION_SERIES: evd_answer_check_list(subject); return;
     case EVD_QUESTION_BOOLEAN:

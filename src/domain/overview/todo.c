@@ -7,7 +7,7 @@
 #include <assert.h>
 
 #define WORK(kind) (UINT32_C(1) << EVD_WAITING_##kind)
-_Static_assert(EVD_END_OF_waiting_kind <= 32, "a set of kinds has 32 bits");
+static_assert(EVD_END_OF_waiting_kind <= 32, "a set of kinds has 32 bits");
 
 #define OBSTACLES  (WORK(UNPUBLISHED) | WORK(EXTERNAL) | WORK(FROZEN) | WORK(UNOPENED))
 #define EXTRACTION (WORK(UNFINISHED) | WORK(ADDITIONS) | WORK(FORMS) | WORK(COMPARISONS))

@@ -10,8 +10,7 @@
 
 enum { MAX_INITIALS = 4, PART_BYTES = 40, LIST_BYTES = 600, LONG_SURNAME_BYTES = 5 };
 
-_Static_assert((2 * PART_BYTES + 2) * EVD_COMPARED_AUTHORS <= EVD_LIMIT_NAME_BYTES,
-               "an identity holder stores the key");
+static_assert((2 * PART_BYTES + 2) * EVD_COMPARED_AUTHORS <= EVD_LIMIT_NAME_BYTES, "an identity holder stores the key");
 
 static struct evd_text skip(struct evd_text text, size_t size_bytes) {
     assert(size_bytes <= text.size_bytes);

@@ -10,8 +10,8 @@
 
 #include <stdlib.h>
 
-_Static_assert(EVD_LIMIT_IMPORT_BATCH *(24 + EVD_RANKED_STAGES) + 100 <= EVD_LIMIT_WRITES,
-               "a batch's studies fit one commit with their ranking changes");
+static_assert(EVD_LIMIT_IMPORT_BATCH * (24 + EVD_RANKED_STAGES) + 100 <= EVD_LIMIT_WRITES,
+              "a batch's studies fit one commit with their ranking changes");
 
 /* A fill ends after every command that read older definitions, so the rows are read once more then. */
 evd_uuid evd_ranking_fingerprint(const struct evd_stage_rules *rules) {

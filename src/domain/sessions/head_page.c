@@ -14,7 +14,7 @@ struct entry {
     uint8_t state[8]; /* little-endian: twice the revision's number, plus 1 if the answer is taken back */
 };
 
-_Static_assert(sizeof(struct entry) == EVD_HEAD_ENTRY_BYTES && _Alignof(struct entry) == 1, "entries are stored as is");
+static_assert(sizeof(struct entry) == EVD_HEAD_ENTRY_BYTES && alignof(struct entry) == 1, "entries are stored as is");
 
 struct evd_answer_head evd_answer_head_of(const struct evd_annotation_head *record) {
     struct evd_answer_head head = {.id = record->base.id,

@@ -5,7 +5,7 @@
 #include <assert.h>
 
 enum { NO_PACK = 0, NUMBER_BYTES = 2 };
-_Static_assert(EVD_LIMIT_PINS <= UINT16_MAX, "each pin may have a pack of its own");
+static_assert(EVD_LIMIT_PINS <= UINT16_MAX, "each pin may have a pack of its own");
 
 static struct evd_pins pins_of(const struct evd_pin_map *map) {
     return (struct evd_pins){(const void *)map->pins.bytes, map->pins.size_bytes / sizeof(struct evd_pin)};

@@ -4,7 +4,7 @@
 
 #include <assert.h>
 
-_Static_assert(sizeof(struct evd_pin) == 32, "a packed pin is two ids and nothing else");
+static_assert(sizeof(struct evd_pin) == 32, "a packed pin is two ids and nothing else");
 
 bool evd_pins_unpack(struct evd_text packed, struct evd_pins *ret_pins) {
     struct evd_pins pins = {(const struct evd_pin *)(const void *)packed.bytes,

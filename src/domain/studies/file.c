@@ -13,7 +13,7 @@
 
 enum { HEAD_BYTES = 1024 };
 
-_Static_assert(EVD_LIMIT_FILE_BYTES / EVD_LIMIT_FILE_CHUNK_BYTES <= UINT16_MAX, "a chunk's number fits its id");
+static_assert(EVD_LIMIT_FILE_BYTES / EVD_LIMIT_FILE_CHUNK_BYTES <= UINT16_MAX, "a chunk's number fits its id");
 
 evd_uuid evd_file_chunk_id(const struct evd_file_content *content, int64_t number) {
     return evd_content_chunk_id(content->base.id, content->begun_at, number);

@@ -24,7 +24,7 @@ struct evd_xml {
 };
 
 /* expat's allocator has no context argument. It recycles its own blocks, so an arena with a budget serves it. */
-static _Thread_local struct evd_xml *current;
+static thread_local struct evd_xml *current;
 
 union block_header {
     size_t size_bytes;

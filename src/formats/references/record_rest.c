@@ -8,8 +8,7 @@
 
 enum { NAME_BYTES = 100, CHARACTER_BYTES = 4 };
 
-_Static_assert(EVD_LIMIT_OTHER_FIELDS_BYTES / EVD_LIMIT_IMPORT_COLUMNS >= CHARACTER_BYTES,
-               "no value is cut to nothing");
+static_assert(EVD_LIMIT_OTHER_FIELDS_BYTES / EVD_LIMIT_IMPORT_COLUMNS >= CHARACTER_BYTES, "no value is cut to nothing");
 
 const char *evd_column_kind(const struct evd_column *column, const struct evd_vocabulary *vocabulary) {
     static const struct {

@@ -7,8 +7,8 @@
 #include "formats/references/authors.h"
 #include "formats/scan.h"
 
-_Static_assert(EVD_REFERENCE_CORE_COLUMNS == EVD_REFERENCE_CORE_FIELDS + 2, "every core field is a core column");
-_Static_assert(EVD_REFERENCE_COLUMNS == EVD_REFERENCE_TABLE_FIELDS + 2, "every table field is a column");
+static_assert(EVD_REFERENCE_CORE_COLUMNS == EVD_REFERENCE_CORE_FIELDS + 2, "every core field is a core column");
+static_assert(EVD_REFERENCE_COLUMNS == EVD_REFERENCE_TABLE_FIELDS + 2, "every table field is a column");
 
 enum { LABELS_COLUMN = EVD_REFERENCE_CORE_COLUMNS - 1 };
 

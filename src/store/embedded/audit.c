@@ -19,7 +19,7 @@ enum {
     PREFIX_BYTES = EVD_INDEX_HEAD_BYTES /* also the length of a record key's project and collection */
 };
 
-_Static_assert((int)EVD_INDEX_KEY_BYTES <= (int)EVD_AUDIT_CURSOR_BYTES, "the cursor holds any key");
+static_assert((int)EVD_INDEX_KEY_BYTES <= (int)EVD_AUDIT_CURSOR_BYTES, "the cursor holds any key");
 
 struct page {
     const struct evd_session *session;

@@ -33,7 +33,7 @@ static struct evd_written_key *last_write(struct evd_conflicts *conflicts, const
         written = LIST_NEXT(written, link);
     return written;
 }
-_Static_assert(sizeof(struct evd_key) == 33, "keys are compared as bytes, so they must have no padding");
+static_assert(sizeof(struct evd_key) == 33, "keys are compared as bytes, so they must have no padding");
 
 static void forget(struct evd_written_key *written) {
     if (written == NULL || written->set == NULL) return;

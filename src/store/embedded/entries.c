@@ -42,7 +42,7 @@ static bool reserve(struct evd_entries *entries, size_t size_bytes) {
     }
     return true;
 }
-_Static_assert((int)FIRST_BYTES >= (int)EVD_INDEX_KEY_BYTES, "doubling once always makes room for a key");
+static_assert((int)FIRST_BYTES >= (int)EVD_INDEX_KEY_BYTES, "doubling once always makes room for a key");
 
 static enum evd_entries_status entry_add(struct extraction *x, size_t used_bytes) {
     struct evd_entries *entries = x->entries;

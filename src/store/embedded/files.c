@@ -16,7 +16,7 @@ struct reference {
     struct evd_sha256 digest;
 };
 
-_Static_assert(sizeof(struct reference) == sizeof(uint32_t) + EVD_SHA256_BYTES, "it is stored without padding");
+static_assert(sizeof(struct reference) == sizeof(uint32_t) + EVD_SHA256_BYTES, "it is stored without padding");
 
 struct chunk {
     struct evd_image image;

@@ -2,9 +2,9 @@
 #include "internal.h"
 
 /* The collection of the command that this thread is waiting for. The reply's event does not name it. */
-static _Thread_local char asked_collection[EVD_STORE_INDEX_TEXT_BYTES];
+static thread_local char asked_collection[EVD_STORE_INDEX_TEXT_BYTES];
 
-static _Thread_local unsigned confirmed_aborts;
+static thread_local unsigned confirmed_aborts;
 
 unsigned evd_mongo_confirmed_aborts(void) {
     return confirmed_aborts;

@@ -3,7 +3,6 @@
 #include "evidenced/base/clock.h"
 
 #include <poll.h>
-#include <stdalign.h>
 
 int64_t evd_mongo_patience_ms(const struct evd_mongo *store, int64_t deadline_ms) {
     int64_t left_ms = deadline_ms - evd_clock_monotonic_ms(store->clock);

@@ -11,7 +11,7 @@
 /* A set of measures is a uint64_t. */
 #define EVD_MEASURE_BIT(measure) (UINT64_C(1) << (measure))
 #define EVD_MEASURES(name)       EVD_MEASURE_BIT(EVD_MEASURE_##name)
-_Static_assert(EVD_END_OF_measure < 64, "a set of measures has a bit for each, and one to spare");
+static_assert(EVD_END_OF_measure < 64, "a set of measures has a bit for each, and one to spare");
 
 #define EVD_DIAGNOSTIC_COUNTS                                                                                          \
     (EVD_MEASURES(TRUE_POSITIVES) | EVD_MEASURES(FALSE_POSITIVES) | EVD_MEASURES(FALSE_NEGATIVES) |                    \

@@ -7,7 +7,7 @@
 #include "evidenced/synthesis/reports/scripts/run.h"
 #include "evidenced/workflow/definition.h"
 
-_Static_assert(EVD_LIMIT_SHOWN_FIGURES_BYTES <= EVD_LIMIT_UPLOADS_BYTES, "a project holds all that a manuscript shows");
+static_assert(EVD_LIMIT_SHOWN_FIGURES_BYTES <= EVD_LIMIT_UPLOADS_BYTES, "a project holds all that a manuscript shows");
 
 struct upload {
     evd_uuid id;

@@ -28,7 +28,7 @@
 #include <assert.h>
 
 enum { SLICE_ANSWERS = 1000, REPORT_ANSWERS = 10 }; /* a commit's size, and what a report counts for in it */
-_Static_assert((EVD_LIMIT_PINS + SLICE_ANSWERS) * 2 + SLICE_ANSWERS * 4 <= EVD_LIMIT_WRITES, "a slice fits one commit");
+static_assert((EVD_LIMIT_PINS + SLICE_ANSWERS) * 2 + SLICE_ANSWERS * 4 <= EVD_LIMIT_WRITES, "a slice fits one commit");
 
 static const struct evd_import_pass *const passes[] = {&evd_import_pass_studies, &evd_import_pass_work,
                                                        &evd_import_pass_gold};

@@ -25,7 +25,7 @@ static const double *design_row(const struct evd_mixed_data *data, size_t row) {
     return data->design + row * data->column_count;
 }
 
-_Static_assert(sizeof(struct evd_mixed_data) == 8 * sizeof(void *) + sizeof(double), "add a new member to the key");
+static_assert(sizeof(struct evd_mixed_data) == 8 * sizeof(void *) + sizeof(double), "add a new member to the key");
 
 evd_uuid evd_mixed_memo_key(const char *step, const struct evd_mixed_data *data, const void *arguments,
                             size_t arguments_bytes) {

@@ -125,7 +125,7 @@ struct grid {
     double step, deviances[PLANE_SIDE * PLANE_SIDE];
 };
 
-_Static_assert(LINE_POINTS <= PLANE_SIDE * PLANE_SIDE, "a line must fit the grid");
+static_assert(LINE_POINTS <= PLANE_SIDE * PLANE_SIDE, "a line must fit the grid");
 
 /* It reaches the squared range of the effects. Newton's method may go further. */
 static void fill_grid(const struct search *search, struct grid *grid) {

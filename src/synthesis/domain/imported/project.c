@@ -163,11 +163,11 @@ static void check_plan(struct planning *planning) {
         obstruct(planning, EVD_TEXT(""), EVD_TEXT("The analyses of a project can take at most 1 MiB."));
 }
 
-_Static_assert(EVD_IMPORTED_STUDIES <= EVD_MANUSCRIPT_REPORTS, "a manuscript cites every study of a sheet");
-_Static_assert(EVD_IMPORTED_STUDIES *EVD_TYPICAL_REPORT_BYTES +
-                       EVD_IMPORTED_RESULTS / 2 * EVD_TYPICAL_MANUSCRIPT_ROW_BYTES <=
-                   EVD_MANUSCRIPT_BYTES,
-               "a manuscript plots the largest import of two-arm results");
+static_assert(EVD_IMPORTED_STUDIES <= EVD_MANUSCRIPT_REPORTS, "a manuscript cites every study of a sheet");
+static_assert(EVD_IMPORTED_STUDIES * EVD_TYPICAL_REPORT_BYTES +
+                      EVD_IMPORTED_RESULTS / 2 * EVD_TYPICAL_MANUSCRIPT_ROW_BYTES <=
+                  EVD_MANUSCRIPT_BYTES,
+              "a manuscript plots the largest import of two-arm results");
 
 static struct evd_review_size size_of(const struct evd_imported_project *project) {
     struct evd_review_size size = {0};

@@ -13,8 +13,8 @@ enum { EXPECTED_SOURCES = 1024, LETTERS = 26 };
 
 #define TOO_MUCH_DISCARDED "Once 32 MiB were left out, a manuscript takes no further part above 64 KiB."
 
-_Static_assert(EVD_MANUSCRIPT_BYTES / EVD_MIB == 32, "EVD_MANUSCRIPT_IS_FULL and TOO_MUCH_DISCARDED name this limit");
-_Static_assert(EVD_SMALL_BLOCK_BYTES / EVD_KIB == 64, "TOO_MUCH_DISCARDED names this limit");
+static_assert(EVD_MANUSCRIPT_BYTES / EVD_MIB == 32, "EVD_MANUSCRIPT_IS_FULL and TOO_MUCH_DISCARDED name this limit");
+static_assert(EVD_SMALL_BLOCK_BYTES / EVD_KIB == 64, "TOO_MUCH_DISCARDED names this limit");
 
 /* The runs of a paragraph, caption, cell or note. Schemas declare each such list as a type of its own. */
 struct runs {

@@ -4,7 +4,6 @@
 #include <assert.h>
 #include <float.h>
 #include <math.h>
-#include <stdbool.h>
 
 enum { BISECTIONS = 60, LARGEST_Z = 10, MOST_SUMMED_DEGREES = 1000, MOST_FRACTION_TERMS = 2000, LARGEST_LOGIT = 100 };
 

@@ -22,7 +22,7 @@ static bool is_bad_count(double number, double most) {
 }
 
 const char *evd_value_line_fault(const struct evd_value_line *line) {
-    _Static_assert(EVD_LIMIT_RUN_TERM_BYTES == 300, "a message names this limit");
+    static_assert(EVD_LIMIT_RUN_TERM_BYTES == 300, "a message names this limit");
     const struct evd_input_rule rules[] = {
         {.is_broken = line->term.size_bytes == 0, .message = "The term is empty."},
         {.is_broken = line->term.size_bytes > EVD_LIMIT_RUN_TERM_BYTES, .message = "A term has at most 300 bytes."},

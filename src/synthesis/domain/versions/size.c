@@ -9,8 +9,8 @@ enum {
     CELL_OVERHEAD_BYTES = 150
 };
 
-_Static_assert(EVD_MANUSCRIPT_BYTES + EVD_MANUSCRIPT_RESERVE_BYTES < EVD_LIMIT_VERSION_BYTES,
-               "a version holds its manuscript");
+static_assert(EVD_MANUSCRIPT_BYTES + EVD_MANUSCRIPT_RESERVE_BYTES < EVD_LIMIT_VERSION_BYTES,
+              "a version holds its manuscript");
 
 enum evd_review_fit evd_review_fit_estimate(struct evd_review_size size) {
     const size_t text_bytes =
@@ -25,9 +25,9 @@ enum evd_review_fit evd_review_fit_estimate(struct evd_review_size size) {
     return version_bytes > EVD_LIMIT_VERSION_BYTES ? EVD_REVIEW_EXCEEDS_VERSION : EVD_REVIEW_FITS;
 }
 
-_Static_assert(EVD_LIMIT_VERSION_BYTES / EVD_MIB == 64 && EVD_MANUSCRIPT_BYTES / EVD_MIB == 32 &&
-                   EVD_MANUSCRIPT_REPORTS == 5000,
-               "the warnings name these limits");
+static_assert(EVD_LIMIT_VERSION_BYTES / EVD_MIB == 64 && EVD_MANUSCRIPT_BYTES / EVD_MIB == 32 &&
+                  EVD_MANUSCRIPT_REPORTS == 5000,
+              "the warnings name these limits");
 
 const char *evd_review_fit_warning(enum evd_review_fit fit) {
     switch (fit) {

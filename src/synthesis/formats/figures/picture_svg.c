@@ -9,12 +9,12 @@
 /* The tags, and a name and a caption in which every byte is escaped. */
 enum { FRAME_BYTES = 16 * EVD_KIB };
 
-_Static_assert(EVD_LIMIT_FIGURE_BYTES <= EVD_LIMIT_SHOWN_FIGURES_BYTES, "a manuscript shows the largest figure");
-_Static_assert(EVD_LIMIT_FIGURE_BYTES < EVD_LIMIT_DOCUMENT_BYTES / 2, "a figure is one document");
-_Static_assert(EVD_LIMIT_FIGURE_BYTES / 3 * 4 + FRAME_BYTES < 10000000, "libxml2 reads no longer attribute");
-_Static_assert(EVD_LIMIT_SHOWN_FIGURES_BYTES / 3 * 4 + (size_t)EVD_LIMIT_SYNTHESES * FRAME_BYTES <=
-                   EVD_LIMIT_PICTURE_PAGES_BYTES,
-               "the pages of all shown figures fit");
+static_assert(EVD_LIMIT_FIGURE_BYTES <= EVD_LIMIT_SHOWN_FIGURES_BYTES, "a manuscript shows the largest figure");
+static_assert(EVD_LIMIT_FIGURE_BYTES < EVD_LIMIT_DOCUMENT_BYTES / 2, "a figure is one document");
+static_assert(EVD_LIMIT_FIGURE_BYTES / 3 * 4 + FRAME_BYTES < 10000000, "libxml2 reads no longer attribute");
+static_assert(EVD_LIMIT_SHOWN_FIGURES_BYTES / 3 * 4 + (size_t)EVD_LIMIT_SYNTHESES * FRAME_BYTES <=
+                  EVD_LIMIT_PICTURE_PAGES_BYTES,
+              "the pages of all shown figures fit");
 
 struct evd_text evd_picture_page(const struct evd_picture *picture, struct evd_text title, struct evd_text description,
                                  struct evd_arena *arena) {

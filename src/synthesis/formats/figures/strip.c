@@ -8,8 +8,8 @@
 
 enum { MARGIN = 16, EDGE = 4, PART_GAP = 20, CONTINUED_HEIGHT = EVD_SVG_LINE_HEIGHT + EDGE };
 
-_Static_assert(EVD_SVG_FONT_SIZE * 190 * 720 >= 8 * 254 * EVD_FIGURE_WIDTH, "text has 8 points at 190 mm");
-_Static_assert(EVD_STRIP_MAX_PIECE + 2 * EDGE + CONTINUED_HEIGHT <= EVD_FIGURE_HEIGHT, "the largest piece fits");
+static_assert(EVD_SVG_FONT_SIZE * 190 * 720 >= 8 * 254 * EVD_FIGURE_WIDTH, "text has 8 points at 190 mm");
+static_assert(EVD_STRIP_MAX_PIECE + 2 * EDGE + CONTINUED_HEIGHT <= EVD_FIGURE_HEIGHT, "the largest piece fits");
 
 struct position {
     size_t offset;

@@ -6,14 +6,13 @@
 
 #include <assert.h>
 
-/* The Makefile turns page.css into a list of bytes. */
 static const unsigned char style[] = {
-#include "reader_page_style.inc"
+#embed "src/synthesis/formats/reader/page.css"
 };
 
 #define LEFT_OUT(what) "<p><span class=\"gap\">[Left out: " what ". This page holds at most 128 MiB.]</span></p>\n"
 
-_Static_assert(EVD_READER_PAGE_BYTES / EVD_MIB == 128, "LEFT_OUT names this limit");
+static_assert(EVD_READER_PAGE_BYTES / EVD_MIB == 128, "LEFT_OUT names this limit");
 
 static void write_head(const struct evd_page_writer *writer) {
     evd_html_markup(writer->out, "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"

@@ -1,4 +1,3 @@
-/* The Makefile turns each file of folder/ into a list of bytes. */
 #include "evidenced/synthesis/formats/script/folder_files.h"
 
 #include "evidenced/base/array.h"
@@ -8,31 +7,31 @@
 #include <string.h>
 
 static const unsigned char r_functions[] = {
-#include "evidenced.R.inc"
+#embed "src/synthesis/formats/script/folder/evidenced.R"
 };
 static const unsigned char python_functions[] = {
-#include "evidenced.py.inc"
+#embed "src/synthesis/formats/script/folder/evidenced.py"
 };
 static const unsigned char rstudio_project[] = {
-#include "analysis.Rproj.inc"
+#embed "src/synthesis/formats/script/folder/analysis.Rproj"
 };
 static const unsigned char pairwise_starter[] = {
-#include "pairwise.R.inc"
+#embed "src/synthesis/formats/script/folder/pairwise.R"
 };
 static const unsigned char network_starter[] = {
-#include "network.R.inc"
+#embed "src/synthesis/formats/script/folder/network.R"
 };
 static const unsigned char diagnostic_starter[] = {
-#include "diagnostic.R.inc"
+#embed "src/synthesis/formats/script/folder/diagnostic.R"
 };
 static const unsigned char spline_starter[] = {
-#include "spline.R.inc"
+#embed "src/synthesis/formats/script/folder/spline.R"
 };
 static const unsigned char blank_starter[] = {
-#include "blank.R.inc"
+#embed "src/synthesis/formats/script/folder/blank.R"
 };
 static const unsigned char python_starter[] = {
-#include "cumulative.py.inc"
+#embed "src/synthesis/formats/script/folder/cumulative.py"
 };
 
 #define EMBEDDED(name, list)                                                                                           \

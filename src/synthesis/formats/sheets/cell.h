@@ -13,7 +13,7 @@ enum evd_column_role {
 enum { EVD_COLUMN_ROLES = EVD_HOLDS_TRUE_NEGATIVES + 1 };
 
 #define EVD_COLUMN_BIT(role) (UINT64_C(1) << (role))
-_Static_assert(EVD_COLUMN_ROLES <= 64, "a set of roles has a bit for each");
+static_assert(EVD_COLUMN_ROLES <= 64, "a set of roles has a bit for each");
 
 enum evd_side { EVD_SIDE_NONE, EVD_SIDE_TREATMENT, EVD_SIDE_CONTROL };
 

@@ -15,9 +15,9 @@
 /* What all syntheses of a report keep of its studies. Beyond it, the largest is left out. */
 enum { MOST_HELD_BYTES = 64 * EVD_MIB };
 
-_Static_assert(2 * (size_t)EVD_MOST_STATEMENTS_BYTES <= MOST_HELD_BYTES, "the largest synthesis of themes fits");
-_Static_assert(MOST_HELD_BYTES + EVD_LIMIT_PICTURE_PAGES_BYTES <= EVD_LIMIT_IMPORT_ARENA_BYTES,
-               "they take no more than a report's totals may");
+static_assert(2 * (size_t)EVD_MOST_STATEMENTS_BYTES <= MOST_HELD_BYTES, "the largest synthesis of themes fits");
+static_assert(MOST_HELD_BYTES + EVD_LIMIT_PICTURE_PAGES_BYTES <= EVD_LIMIT_IMPORT_ARENA_BYTES,
+              "they take no more than a report's totals may");
 
 struct entry {
     struct evd_arena arena; /* its own, so that leaving it out frees its memory */

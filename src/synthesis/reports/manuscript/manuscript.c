@@ -10,9 +10,9 @@
 #include "evidenced/synthesis/formats/markdown/manuscript.h"
 #include "synthesis/reports/reader/export_read.h"
 
-_Static_assert(4 * (EVD_MANUSCRIPT_BYTES + EVD_MANUSCRIPT_RESERVE_BYTES + EVD_LIMIT_PICTURE_PAGES_BYTES) <=
-                   EVD_LIMIT_DRIVEN_ARENA_BYTES,
-               "the largest manuscript fits a buffer that grows by doubling");
+static_assert(4 * (EVD_MANUSCRIPT_BYTES + EVD_MANUSCRIPT_RESERVE_BYTES + EVD_LIMIT_PICTURE_PAGES_BYTES) <=
+                  EVD_LIMIT_DRIVEN_ARENA_BYTES,
+              "the largest manuscript fits a buffer that grows by doubling");
 
 const struct evd_parameter evd_parameter_part = {
     .name = "part", .kind = EVD_PARAMETER_CHOICE, .values = (const char *const[]){"paper", "supplement", NULL}};

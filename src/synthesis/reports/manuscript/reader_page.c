@@ -11,16 +11,16 @@
 const struct evd_parameter evd_parameter_authors = {
     .name = "authors", .kind = EVD_PARAMETER_TEXT, .max = EVD_READER_AUTHORS_BYTES};
 
-_Static_assert(EVD_MANUSCRIPT_BYTES / EVD_TYPICAL_MANUSCRIPT_ROW_BYTES <=
-                   (EVD_READER_PAGE_BYTES - EVD_LIMIT_PICTURE_PAGES_BYTES) / EVD_TYPICAL_PAGE_ROW_BYTES,
-               "a page holds as many rows as a manuscript");
-_Static_assert(EVD_LIMIT_STORED_VERSION_BYTES < EVD_READER_PAGE_BYTES, "a page holds what a version stores");
+static_assert(EVD_MANUSCRIPT_BYTES / EVD_TYPICAL_MANUSCRIPT_ROW_BYTES <=
+                  (EVD_READER_PAGE_BYTES - EVD_LIMIT_PICTURE_PAGES_BYTES) / EVD_TYPICAL_PAGE_ROW_BYTES,
+              "a page holds as many rows as a manuscript");
+static_assert(EVD_LIMIT_STORED_VERSION_BYTES < EVD_READER_PAGE_BYTES, "a page holds what a version stores");
 
 /* The writer notices that a page is too large only after a row or a picture. */
 enum { MOST_BUFFER_BYTES = EVD_READER_PAGE_BYTES + 2 * EVD_LIMIT_FIGURE_BYTES };
 
-_Static_assert(2 * (MOST_BUFFER_BYTES + EVD_LIMIT_STORED_VERSION_BYTES) <= EVD_LIMIT_DRIVEN_ARENA_BYTES,
-               "a version, its decoded copy and all of the page's buffers fit");
+static_assert(2 * (MOST_BUFFER_BYTES + EVD_LIMIT_STORED_VERSION_BYTES) <= EVD_LIMIT_DRIVEN_ARENA_BYTES,
+              "a version, its decoded copy and all of the page's buffers fit");
 
 /* The buffer grows by doubling, so it starts at a size from which that ends at MOST_BUFFER_BYTES. */
 static size_t expected_bytes(const struct evd_version_content *content) {

@@ -6,7 +6,7 @@
 #include "evidenced/synthesis/reports/counts_themes_outside/decoded_picture.h"
 #include "evidenced/synthesis/reports/scripts/run.h"
 
-_Static_assert(EVD_LIMIT_SHOWN_FIGURES_BYTES / EVD_MIB == 24, "EVD_UPLOADS_ARE_FULL names this limit");
+static_assert(EVD_LIMIT_SHOWN_FIGURES_BYTES / EVD_MIB == 24, "EVD_UPLOADS_ARE_FULL names this limit");
 
 /* What a cell takes in memory beside its text. */
 enum { CELL_BYTES = 32 };

@@ -22,7 +22,7 @@
 
 enum { LARGE_TABLE_BYTES = EVD_MIB };
 
-_Static_assert(EVD_LIMIT_VERSION_BYTES / EVD_MIB == 64, "the gap of a table that is left out names this limit");
+static_assert(EVD_LIMIT_VERSION_BYTES / EVD_MIB == 64, "the gap of a table that is left out names this limit");
 
 struct evd_version_draft {
     struct evd_text name, content, summary, markdown, labels;

@@ -4,8 +4,6 @@
 
 #include "evidenced/base/limits.h"
 
-#include <stdbool.h>
-
 /* More included reports are refused. More excluded ones are counted, but not listed. */
 enum { EVD_MANUSCRIPT_REPORTS = 5000 };
 

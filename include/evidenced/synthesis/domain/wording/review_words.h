@@ -4,8 +4,6 @@
 
 #include "evidenced/base/arena.h"
 
-#include <stdbool.h>
-
 struct evd_review_scope {
     int kind, subjects;          /* a question_type and a review_subjects; 0: not stated */
     const char *subjects_name;   /* of other subjects, as the authors write it; may be NULL */
