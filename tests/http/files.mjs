@@ -7,6 +7,7 @@ import { fork } from 'node:child_process';
 import { statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
+import { PLACEHOLDER } from './reporter.mjs';
 
 const seconds = Number(process.env.EVIDENCED_FILE_TIMEOUT ?? 1500); // only hangs reach it, on a busy machine too
 const jobs = Number(process.env.JOBS || availableParallelism());
@@ -32,7 +33,7 @@ function report(file, { result, name, durationMs, detail }) {
 function work() {
   const collection = ['--expose-gc', '--no-memory-reducer']; // an idle worker collects by itself, not when V8 happens to
   const execArgv = ['--no-warnings', ...collection, '--enable-source-maps', `--test-reporter=${beside('reporter.mjs')}`];
-  if (process.env.ONLY_TEST) execArgv.push(`--test-name-pattern=${process.env.ONLY_TEST}`);
+  if (process.env.ONLY_TEST) execArgv.push(`--test-name-pattern=${process.env.ONLY_TEST}`, `--test-name-pattern=^${PLACEHOLDER}$`);
   const child = fork(beside('worker.mjs'), { execArgv, stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
   let file, timer, hasFailed = false, isRunning = false;
 
