@@ -56,7 +56,7 @@ START_TEST(the_only_texts_in_evidence_are_ids_and_what_reviewers_type) {
         regcomp(
             &allowed,
             "^(question|questionId|element|candidate|roles|reason|subReasons|time|average|error|notes|message|reply|"
-            "sha256|text|value|doubts|percent|overruleReason|retractionReason|correctionReason)$",
+            "sha256|text|value|outcome|doubts|percent|overruleReason|retractionReason|correctionReason)$",
             REG_EXTENDED),
         0);
     ck_assert_str_eq(search(&evd_type_person, &allowed, false), "name");
