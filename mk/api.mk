@@ -83,7 +83,7 @@ $(PACKAGE)/made: $(FRONTEND)/tsconfig.json $(FRONTEND)/types/api.d.ts api/client
 $(FRONTEND)/tests/compiled: $(PACKAGE)/made $(FRONTEND_TEST_SRCS) $(NPM_PACKAGES)
 	@echo '  ESBUILD tests/client'
 	@rm -rf $(@D)/client $(@D)/http
-	@printf '{"type":"module","imports":{"#client":"./package/dist/node.js","#client/*":"./package/dist/*"}}\n' >$(FRONTEND)/package.json
+	@printf '{"type":"module","imports":{"#client":"./package/dist/index.js","#client/*":"./package/dist/*"}}\n' >$(FRONTEND)/package.json
 	@$(STRIP_TYPES) --outbase=tests --outdir=$(@D) $(FRONTEND_TEST_SRCS)
 	@touch $@
 

@@ -50,6 +50,8 @@ export function webStore(storage: Storage, prefix = 'evidenced:'): TextStore {
 
 /** The browser's storage of this kind; memory where there is none, or where the person has switched it off. */
 export function storeOf(kind: 'sessionStorage' | 'localStorage'): TextStore {
+  // Node.js has both too, but all clients of a process would share them, and with them one tab's id.
+  if (typeof document === 'undefined') return memoryStore();
   try {
     const storage = globalThis[kind];
     if (typeof storage !== 'undefined') return webStore(storage);
@@ -59,16 +61,8 @@ export function storeOf(kind: 'sessionStorage' | 'localStorage'): TextStore {
   return memoryStore();
 }
 
-let makeUuid: (() => string) | undefined;
-
-/** The entry for Node sets it: Node 18 has no global `crypto`. */
-export function useUuid(make: () => string): void {
-  makeUuid = make;
-}
-
 /** A random UUID (version 4). `crypto.randomUUID` is missing on pages that were not served securely. */
 export function randomUuid(): string {
-  if (makeUuid !== undefined) return makeUuid();
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   bytes[6] = (bytes[6]! & 0x0f) | 0x40;
   bytes[8] = (bytes[8]! & 0x3f) | 0x80;

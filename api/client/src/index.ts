@@ -18,7 +18,7 @@ export { type DraftState, type DraftStatus } from './draft/state.js';
 export { type SubmitOptions } from './draft/submit.js';
 export { claimTab, type Channel, type Locks, type Tab, type TabOptions } from './draft/tabs.js';
 export { UnsentDrafts, type UnsentDraft } from './draft/unsent.js';
-export { memoryStore, pause, systemTimers, useUuid, webStore, type TextStore, type Timers } from './environment.js';
+export { memoryStore, pause, systemTimers, webStore, type TextStore, type Timers } from './environment.js';
 export { Events, type Hint, type WatchOptions } from './events.js';
 export { Notices } from './notices.js';
 export { People } from './people.js';
