@@ -62,7 +62,7 @@ options-check: $(MANUAL)
 	@$(PRINT_OPTION_NAMES) | cmp -s - $(CHART_OPTIONS) || { echo '$(CHART_OPTIONS) is out of date: run make options'; exit 1; }
 
 # Pages that are run: every command in docs/api/tutorial.md as it stands, against
-# a daemon of its own. Needs Node 18.
+# a daemon of its own. Needs Node.js 26.
 
 .PHONY: check-tutorial tutorial
 
@@ -83,12 +83,12 @@ tutorial: $(PROGRAMS) console
 	@$(DEMO_NODE)
 	@$(NODE) tests/tutorial/run.mjs --write docs/api/tutorial.md $(O)
 
-# What people meet first. The demo needs Node 18 and nothing from npm; its programs are in examples/demo.
+# What people meet first. The demo needs Node.js 26 and nothing from npm; its programs are in examples/demo.
 
 PORT ?=
 
 DEMO_NODE = command -v $(NODE) >/dev/null || \
-    { echo "$(NODE) is missing, version 18 or later. Run: sh deploy/bootstrap" >&2; exit 1; }
+    { echo "$(NODE) is missing, version 26 or later. Run: sh deploy/bootstrap" >&2; exit 1; }
 
 # The demo, `make run` and `make check` share this build.
 QUICK_MAKE  = $(MAKE_COMMAND) -s --no-print-directory -j $(JOBS) $(MAKEOVERRIDES) PROFILE=$(call profile-or,quick) WERROR=

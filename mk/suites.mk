@@ -7,7 +7,7 @@ CLIENT_SRCS = $(wildcard tests/http/*.ts tests/http/*/*.ts tests/http/*/*/*.ts)
 .PHONY: check-client check-http-core check-http-faults
 
 # Tests are not type-checked, so it is enough to strip their types.
-STRIP_TYPES = node_modules/.bin/esbuild --format=esm --target=es2022 --sourcemap --log-level=warning
+STRIP_TYPES = node_modules/.bin/esbuild --format=esm --target=node26 --sourcemap --log-level=warning
 
 $(CLIENT)/compiled: $(CLIENT_SRCS) api/openapi.yaml $(NPM_PACKAGES)
 	@echo '  ESBUILD tests/http'

@@ -1,6 +1,5 @@
 // An arm's n, and its copies in the results.
 import assert from 'node:assert/strict';
-import { webcrypto } from 'node:crypto';
 import { test } from 'node:test';
 import { armResults, outcomesAcross } from '../../web/src/components/answers/outcomes/by-arm.js';
 import { outcomesOf } from '../../web/src/components/answers/outcomes/by-outcome.js';
@@ -8,8 +7,6 @@ import { editsFor, readCell, type Row } from '../../web/src/components/answers/t
 import { additionsBetween, hasAdditions } from '../../web/src/rules/additions.js';
 import { choose, finalAnswersWithCopies, openKeys } from '../../web/src/rules/resolution.js';
 import { FormTree, keyOf, type Answer, type Edit, type Question, type Value } from '../../web/src/rules/tree.js';
-
-globalThis.crypto ??= webcrypto as Crypto; // Node 18 lacks the global
 
 const ask = (id: string, kind: string, measures?: string, unit?: string, more = {}) =>
   ({ id, label: id, kind, measures, unit, ...more }) as Question;

@@ -1,5 +1,4 @@
 // Tables for the tests of grids: laid out like a page, and filled into a form without a browser.
-import { webcrypto } from 'node:crypto';
 import { knownIn } from '../../web/src/components/answers/grid/destinations.js';
 import { planOf } from '../../web/src/components/answers/grid/plan.js';
 import { findGrid } from '../../web/src/rules/grid/find.js';
@@ -10,8 +9,6 @@ import { phrasesOf } from '../../web/src/rules/grid/phrases.js';
 import { excerptsOf, type GridSource } from '../../web/src/rules/grid/source.js';
 import { FormTree, type Answer, type Edit, type Question } from '../../web/src/rules/tree.js';
 import { OUTCOMES } from './templates.js';
-
-globalThis.crypto ??= webcrypto as Crypto; // Node 18 lacks the global
 
 export const FORM = OUTCOMES.definition.questions as Question[];
 export const listing = (label: string, outcome: NonNullable<Question['options']>[number]['outcome']) =>

@@ -1,12 +1,10 @@
 // The outbox against a model of the ledger, over a network that loses, delays and swallows requests.
 import assert from 'node:assert/strict';
-import { createHash, webcrypto } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import { Client, memoryStore } from '@evidenced/client';
 import { Outbox, RETRY_MS, WATCH_MS, type Entry } from '../../web/src/api/outbox.js';
 import { FakeTimers } from '../client/support/time.js';
-
-globalThis.crypto ??= webcrypto as Crypto; // Node 18 lacks the global
 
 const SEEDS = Number(process.env['OUTBOX_SEEDS'] ?? 100),
   STEPS = 80,

@@ -1,10 +1,9 @@
 // A real OpenID provider on loopback. Its login page accepts any name, and "ada" may create projects.
-import { randomUUID } from 'node:crypto';
+import { generateKeyPairSync, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import Provider from 'oidc-provider';
-import { keyPair } from '../http/support/key_pair.js';
 
 const LOGOUT_BUTTON = '<button form="op.logoutForm" name="logout" value="yes">Yes, sign out</button>';
 
@@ -30,7 +29,7 @@ export class TestProvider {
   /** Withdraws the old key at once. Sessions and refresh tokens survive, because the library stores them per process. */
   rotateKey(): void {
     this.#key = {
-      ...keyPair('rsa').privateKey.export({ format: 'jwk' }),
+      ...generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' }),
       kid: randomUUID(),
     };
     this.#configure();

@@ -1,7 +1,7 @@
 // Token keys from an identity provider: a small one on loopback, whose keys and failures the tests control.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
-import { constants, randomUUID, sign } from 'node:crypto';
+import { constants, generateKeyPairSync, randomUUID, sign } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import * as http from 'node:http';
@@ -16,9 +16,8 @@ import { Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { metric } from './support/locks.js';
 import { trustedBySystem, withoutNamespaces } from './support/trust.js';
-import { keyPair } from './support/key_pair.js';
 
-const { publicKey, privateKey } = keyPair('rsa');
+const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
 const jwks = (...keys: object[]) =>
   JSON.stringify({ keys: keys.map((key) => ({ ...publicKey.export({ format: 'jwk' }), ...key })) });
 
@@ -98,7 +97,7 @@ test('unusable keys are skipped and counted, and one kid can have two algorithms
   const provider = await startProvider(context),
     weak = {
       kid: 'weak',
-      n: keyPair('rsa', 1024).publicKey.export({ format: 'jwk' }).n,
+      n: generateKeyPairSync('rsa', { modulusLength: 1024 }).publicKey.export({ format: 'jwk' }).n,
     };
   provider.keys = jwks(weak, { kid: 'a' });
   const { daemon, me } = await provider.start();

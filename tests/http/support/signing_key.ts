@@ -1,13 +1,12 @@
 // Signs bearer tokens as `evidencectl token` does, without a process for each.
-import { createHash, sign } from 'node:crypto';
+import { createHash, generateKeyPairSync, sign } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { keyPair } from './key_pair.js';
 
 const encode = (value: object) => Buffer.from(JSON.stringify(value)).toString('base64url');
 
 export class SigningKey {
-  readonly #key = keyPair('ed25519').privateKey;
+  readonly #key = generateKeyPairSync('ed25519').privateKey;
   readonly #jwk = this.#key.export({ format: 'jwk' });
   /** The thumbprint of RFC 7638. */
   readonly #id = createHash('sha256')
