@@ -1,5 +1,8 @@
 version: 2
 updates:
+  # package.json has two versions of TypeScript. `tsc` is TypeScript 7, installed as @typescript/native. The package named
+  # `typescript` stays at 6, whose JavaScript API typescript-eslint, openapi-typescript and tests/deploy need; 7 lacks it.
+  # `overrides` admits two peers that are newer than declared: TypeScript 6 for openapi-typescript, Preact 11 for wouter-preact.
   - package-ecosystem: npm
     directory: /
     schedule:
@@ -7,15 +10,6 @@ updates:
     groups:
       tools:
         dependency-type: development
-    # Dependabot does not read `engines`, and the tools must run on Debian 12's Node 18.20.
-    # Most packages drop a version of Node in a major release; these two did in a minor one.
-    ignore:
-      - dependency-name: '*'
-        update-types: ['version-update:semver-major']
-      - dependency-name: playwright-core
-        versions: ['>=1.62']
-      - dependency-name: typescript-eslint
-        versions: ['>=8.56']
   - package-ecosystem: github-actions
     directory: /
     schedule:

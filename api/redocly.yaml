@@ -12,3 +12,13 @@ rules:
   no-server-example.com: off
   # A probe cannot be asked wrongly; what it answers when it is not well, 503, is described.
   operation-4xx-response: off
+apis:
+  # The served descriptions give each union a `oneOf` with one alternative, for C#: see stand-ins.ts.
+  served:
+    root: openapi.json
+    rules:
+      no-illogical-composition-keywords: off
+  core:
+    root: openapi-core.json
+    rules:
+      no-illogical-composition-keywords: off

@@ -42,7 +42,8 @@ export function routeTable(routes: Route[]): string {
 
 /** The text of web/src/rules/audit-labels.ts, as Prettier lays it out. */
 export function auditLabels(labels: [name: string, label: AuditLabel][]): string {
-  const literal = (label: AuditLabel): string => (label === false ? 'null' : `'${label.replace(/['\\]/g, '\\$&')}'`);
+  const quoted = (text: string): string => (/['\\]/.test(text) ? JSON.stringify(text) : `'${text}'`);
+  const literal = (label: AuditLabel): string => (label === false ? 'null' : quoted(label));
   const rows = labels.map(([name, label]) => `  ${name}: ${literal(label)},\n`);
   return `// ${BANNER}
 

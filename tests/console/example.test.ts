@@ -41,7 +41,9 @@ async function withExample(page: Page, directory: string, use: (commands: string
     assert.doesNotMatch(page.url(), /sign-in/);
     await use(lines.filter((line) => /^(export|curl) /.test(line)).join('\n'));
   } catch (error) {
-    throw new Error(`${(error as Error).stack}\n${(await page.locator('body').innerText()).replace(/\s+/g, ' ')}`);
+    throw new Error(`${(error as Error).stack}\n${(await page.locator('body').innerText()).replace(/\s+/g, ' ')}`, {
+      cause: error,
+    });
   } finally {
     await page.goto('about:blank');
     child.kill();

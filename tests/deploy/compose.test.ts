@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { createContext, runInContext } from 'node:vm';
-import Ajv from 'ajv/dist/2019.js';
+import Ajv from 'ajv';
 import formats from 'ajv-formats';
 import { run, text, yaml } from './support/tools.js';
 
@@ -18,8 +18,8 @@ const script = (service: string) => (yaml('deploy/compose.yaml').services[servic
 test('the compose files follow the specification', () => {
   const ajv = new Ajv.default({ strict: false, allErrors: true });
   formats.default(ajv);
-  const specification = JSON.parse(text('node_modules/dclint/schemas/compose.schema.json'),
-    (name, value) => name === 'id' && typeof value === 'string' ? undefined : value); // an older draft's names of schemas
+  const specification = JSON.parse(text('node_modules/dclint/schemas/compose.schema.json'));
+  delete specification.$schema; // draft 7, under an https address that Ajv does not know
   const follows = ajv.compile(specification);
   for (const file of files) assert.deepEqual([follows(yaml(file)), follows.errors], [true, null], file);
   assert.equal(follows({ services: { evidenced: { imaeg: 'evidenced' } } }), false);

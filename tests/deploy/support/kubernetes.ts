@@ -37,7 +37,7 @@ function strangers(things: Thing[]): string[] {
 
 /** Quantities, durations and the like that are none. */
 function malformed({ ...thing }: Thing): string[] {
-  const Model = require(`kubernetes-models/${thing.apiVersion}`)[thing.kind];
+  const Model = require(fileURLToPath(import.meta.resolve(`kubernetes-models/${thing.apiVersion}`)))[thing.kind];
   try {
     new Model(thing).validate();
     return [];

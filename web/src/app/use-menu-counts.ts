@@ -15,7 +15,7 @@ export function useMenuCounts(place: string | undefined): Counts {
   useEffect(() => void Promise.all([inbox.reload(), reads && overview.reload()]), [place]);
   const counts = countsByPlace(overview.value?.todo ?? []);
   // Any answer makes the checks due, and only the overview and their own page run them. Until then, the count stays.
-  const problems = useRef<number>();
+  const problems = useRef<number | undefined>(undefined);
   if (!overview.value?.steps.some(({ kind, partial }) => kind === 'checks' && partial))
     problems.current = counts['checks'];
   // An open query or change request usually has an unread notice too, so the two are not added.

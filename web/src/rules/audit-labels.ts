@@ -100,7 +100,7 @@ export const AUDIT_LABELS: Record<string, string | null> = {
   UpdateSynthesis: 'Changed a synthesis',
   DeleteSynthesis: 'Deleted a synthesis',
   UploadOutsideFigure: 'Uploaded the figure of an outside result',
-  UploadScriptFile: 'Uploaded a file of a script\'s run',
+  UploadScriptFile: "Uploaded a file of a script's run",
   ApproveChange: 'Accepted a change request',
   RejectChange: 'Rejected a change request',
   DeleteStage: 'Deleted a stage',

@@ -9,7 +9,7 @@ export type { Loading };
  */
 export function useLoad<T>(load: (signal: AbortSignal) => Promise<T>, keys: unknown[] = []): Loading<T> {
   const [state, setState] = useState<{ value?: T; error?: unknown }>({});
-  const current = useRef<AbortController>();
+  const current = useRef<AbortController | undefined>(undefined);
   async function reload() {
     current.current?.abort();
     const { signal } = (current.current = new AbortController());

@@ -1,6 +1,5 @@
 // The parts of the frame that a page or a project fills.
-import { createContext, type ComponentChildren } from 'preact';
-import { createPortal } from 'preact/compat';
+import { createContext, createPortal, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 
 export type SlotName = 'menu' | 'crumbs' | 'header' | 'jump' | 'side' | 'places' | 'notices';

@@ -13,7 +13,7 @@ export function NewPasswordField({ label }: { label: string }) {
       <Field label={label} hint={`At least ${MIN_CHARACTERS} characters, such as a few words.`}>
         <input
           name="password"
-          type={isShown ? 'text' : 'password'}
+          {...(isShown ? { type: 'text' } : { type: 'password' })} // Preact's types take no union here
           required
           minLength={MIN_CHARACTERS}
           autocomplete="new-password"

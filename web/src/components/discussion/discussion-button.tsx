@@ -1,4 +1,4 @@
-import { createPortal } from 'preact/compat';
+import { createPortal } from 'preact';
 import { useState } from 'preact/hooks';
 import { askToDiscard, Dialog } from '../../ui/dialog';
 import { Icon } from '../../ui/icon';

@@ -1,4 +1,4 @@
-import { createPortal } from 'preact/compat';
+import { createPortal } from 'preact';
 import type { LiveForm } from '../answers/use-form';
 import { setReadingFigure, useOpenPdf } from '../viewer/open-pdf';
 import { ReadingPanel } from './reading-panel';

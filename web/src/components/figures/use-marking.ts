@@ -23,7 +23,7 @@ const SHIFT_STEP = 20;
 export function useMarking({ view, panelSlot }: OpenPdf, reading: FigureReading, act: Act): PagePoint | undefined {
   const [magnified, magnify] = useState<PagePoint>();
   // A click has whole pixels, and a pointer event their fractions.
-  const released = useRef<PagePoint>();
+  const released = useRef<PagePoint | undefined>(undefined);
   const tickCount = () => reading.ticks.length + reading.third.length;
   const tickBox = () => panelSlot.querySelectorAll<HTMLInputElement>('.number input')[tickCount() - 1];
 

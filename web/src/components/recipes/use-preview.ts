@@ -50,7 +50,7 @@ export function usePreview<R extends Report>(file: File | undefined, read: Read<
   const isAnswered = loaded?.key === key;
 
   // A choice that makes the file unreadable must not take away the means to correct it.
-  const latest = useRef<Reading<R>>();
+  const latest = useRef<Reading<R> | undefined>(undefined);
   const before = latest.current;
   if (loaded?.report) latest.current = { ...loaded, report: loaded.report };
   const reading = latest.current?.file === file ? latest.current : undefined;

@@ -1,5 +1,5 @@
 // Ticks and marks, drawn over a page.
-import { createPortal } from 'preact/compat';
+import { createPortal } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { axisProblem, levelOf, PAGE_UNITS, roundedAt, type Point } from '../../rules/chart';
 import type { ShownFigure } from '../../rules/quote';

@@ -1,6 +1,5 @@
 import type { Schemas } from '@evidenced/client';
-import type { ComponentChildren } from 'preact';
-import { createPortal } from 'preact/compat';
+import { createPortal, type ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import type { FirstPages } from '../full-texts/clues';
@@ -35,7 +34,7 @@ export function PdfPane({ file, toolsSlot, matcher, passage, whenUnreadable, foo
   const tableSlot = useRef<HTMLDivElement>(null);
   const figureSlot = useRef<HTMLDivElement>(null);
   const panelSlot = useRef<HTMLDivElement>(null);
-  const readPages = useRef<() => Promise<FirstPages>>();
+  const readPages = useRef<(() => Promise<FirstPages>) | undefined>(undefined);
   const onChange = useRedraw();
   const loading = useLoad(async (signal) => {
     const [{ firstPagesOf, openPdf, PdfView }, bytes] = await Promise.all([

@@ -46,7 +46,7 @@ export type Ballot = {
   /** Only those that are offered. */
   commands: Partial<Record<VoteChoice | 'skip' | 'undo', (hold?: Hold) => unknown>>;
   /** The element around the reasons and the note. */
-  fields: RefObject<HTMLFieldSetElement>;
+  fields: RefObject<HTMLFieldSetElement | null>;
 };
 
 const SKIP_NOTE_BYTES = 4000;

@@ -1,4 +1,4 @@
-import { createPortal } from 'preact/compat';
+import { createPortal } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { PdfView } from '../../components/viewer/pdf-view';
 import { rotated } from '../../components/viewer/rectangles';

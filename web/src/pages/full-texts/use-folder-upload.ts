@@ -21,7 +21,7 @@ export function useFolderUpload() {
   const [progress, onProgress] = useState<Progress>();
   const { busy, error, run } = useAction();
   const redraw = useRedraw();
-  const running = useRef<AbortController>();
+  const running = useRef<AbortController | undefined>(undefined);
   const stop = () => running.current?.abort();
   useLayoutEffect(() => stop, []);
   const ready = rows.filter((row) => row.study && !row.doubt && !row.isAttached);

@@ -70,7 +70,7 @@ function Stages({ kind, overview }: Props) {
 function Work({ kind, overview }: Props) {
   const { link } = useProject();
   // Decided once, when all stages are counted, so that a refresh does not take the page away from its reader.
-  const decision = useRef<{ path: string | undefined }>();
+  const decision = useRef<{ path: string | undefined } | undefined>(undefined);
   if (!overview.steps.some((step) => step.kind === kind && step.partial))
     decision.current ??= { path: nextWorkPath(overview.todo, kind) };
   const path = decision.current?.path;

@@ -29,7 +29,9 @@ export function TermsDialog({ terms, onClose }: Props) {
       await api.post('/highlights', {}, { baseVersion: base.version, include, exclude });
     } catch (error) {
       if (!problemOf(error, 'StaleBase')) throw error;
-      throw new Error('A colleague has just changed the terms. Copy your additions, close this and open it again.');
+      throw new Error('A colleague has just changed the terms. Copy your additions, close this and open it again.', {
+        cause: error,
+      });
     }
     onClose();
   }

@@ -46,7 +46,7 @@ export function StudyTable({ listKey, studies, stage, filters, onChange, hasMore
         </tr>
       </thead>
       <tbody ref={body}>
-        <tr aria-hidden="true" style={{ height: first ? first.start - top : 0 }} />
+        <tr aria-hidden="true" style={{ height: `${first ? first.start - top : 0}px` }} />
         {shown.map(({ index }) => (
           <StudyRow
             key={studies[index]!.id}
@@ -56,7 +56,7 @@ export function StudyTable({ listKey, studies, stage, filters, onChange, hasMore
             measure={rows.measureElement}
           />
         ))}
-        <tr aria-hidden="true" style={{ height: last ? rows.getTotalSize() - (last.end - top) : 0 }} />
+        <tr aria-hidden="true" style={{ height: `${last ? rows.getTotalSize() - (last.end - top) : 0}px` }} />
       </tbody>
     </table>
   );

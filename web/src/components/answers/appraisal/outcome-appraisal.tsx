@@ -16,7 +16,7 @@ export function OutcomeAppraisal({ outcomes, editor }: { outcomes: Outcome[]; ed
   const all = outcomes
     .map((outcome): Judged => ({ outcome, domains: splitBias(outcome.fields).domains }))
     .filter(({ domains }) => domains[0]);
-  const chosen = useRef<string>();
+  const chosen = useRef<string | undefined>(undefined);
   // While this is rendered, so that the form finds the error when it moves the focus there.
   useMemo(() => {
     const faulty = all.find(({ domains }) => domains.flat().some((node) => needsAttention(editor, node)));

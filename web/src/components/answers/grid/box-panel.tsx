@@ -1,5 +1,5 @@
 // The prompt to draw a box around a table, and the box on its page.
-import { createPortal } from 'preact/compat';
+import { createPortal } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Rectangle } from '../../../rules/passage';
 import type { OpenPdf } from '../../viewer/open-pdf';

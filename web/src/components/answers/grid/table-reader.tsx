@@ -1,5 +1,5 @@
 // Lets a whole table fill a form: one that is boxed in the page's viewer, or pasted into an outcome.
-import { createPortal } from 'preact/compat';
+import { createPortal } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { isPastedTable, pastedGrid, startsWithHeadings } from '../../../rules/grid/pasted';
 import type { GridSource } from '../../../rules/grid/source';

@@ -66,7 +66,7 @@ function scrollToCorner(view: PdfView, { page, shown: [x, y, width, height] }: D
 export function useDrawnBox(view: PdfView, onDrawn: (box: DrawnBox) => void): DrawnBox | undefined {
   const [box, setBox] = useState<DrawnBox>();
   /** `isSet` once the pointer was released there, so that the page can be scrolled before the second corner. */
-  const corner = useRef<{ page: number; point: Rectangle; isSet?: boolean }>();
+  const corner = useRef<{ page: number; point: Rectangle; isSet?: boolean } | undefined>(undefined);
   const pageUnder = ({ target }: Event) =>
     target instanceof Element && view.container.contains(target)
       ? Number(target.closest<HTMLElement>('[data-page-number]')?.dataset['pageNumber'])

@@ -15,7 +15,7 @@ export function SynthesisEditorPage({ id }: { id: string }) {
   const navigate = useNavigate();
   const list = useGet('/syntheses', {});
   // Save replaces the version that the editor opened with, although a refresh may bring a newer one.
-  const opened = useRef<Synthesis>();
+  const opened = useRef<Synthesis | undefined>(undefined);
   if (opened.current?.id !== id) opened.current = list.value?.items.find((each) => each.id === id);
   const stored = opened.current;
   const nameOf = useSynthesisNames(stored ? [stored] : []);

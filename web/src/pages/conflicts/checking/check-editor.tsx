@@ -47,7 +47,7 @@ export function CheckEditor({ line, checking, form }: Props) {
   const [showsForm, setShowsForm] = useState(!hasFields);
   const [problem, setProblem] = useState<string>();
   const only = useMemo(() => partOf(form.tree, line), []);
-  const untouched = useRef<unknown>();
+  const untouched = useRef<unknown | undefined>(undefined);
   useLayoutEffect(() => {
     const missing = line.kind === 'list' && listedOutcome(form.tree, line);
     if (missing) form.apply(addOutcome(form.tree, line.cells[0]!.node, missing.label));

@@ -1,5 +1,5 @@
 // The current line's quotes on the paper, and the rule that joins the first to its answer.
-import { createPortal } from 'preact/compat';
+import { createPortal } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useOpenPdf } from '../../../components/viewer/open-pdf';
 import { passageOf, type Quote } from '../../../rules/quote';

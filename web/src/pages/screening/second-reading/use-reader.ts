@@ -17,7 +17,7 @@ export function useReader() {
   const [progress, setProgress] = useState<number>();
   const [isWaiting, setWaiting] = useState(false);
   const [error, setError] = useState<unknown>();
-  const controller = useRef<AbortController>();
+  const controller = useRef<AbortController | undefined>(undefined);
   const stop = () => controller.current?.abort();
   useLayoutEffect(() => stop, []);
 
