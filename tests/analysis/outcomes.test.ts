@@ -59,12 +59,10 @@ const SETS: [name: string, expected: string, model: string, table: (cell: Cell) 
     '13 -0.1942',
     'measure = "SMD", m1i = m1i, sd1i = sd1i, n1i = n1i, m2i = m2i, sd2i = sd2i, n2i = n2i',
     (cell) =>
-      bothArms(
-        'meanSd',
-        (arm): Tree =>
-          cell(`sd${arm}i`) === 'NA'
-            ? { notReported: ['mean', 'sd'] }
-            : { mean: cell(`m${arm}i`), sd: cell(`sd${arm}i`), participants: +cell(`n${arm}i`) },
+      bothArms('meanSd', (arm): Tree =>
+        cell(`sd${arm}i`) === 'NA'
+          ? { notReported: ['mean', 'sd'] }
+          : { mean: cell(`m${arm}i`), sd: cell(`sd${arm}i`), participants: +cell(`n${arm}i`) },
       ),
   ],
 ];

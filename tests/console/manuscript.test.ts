@@ -127,7 +127,10 @@ story('the manuscript leads to its gaps, and downloads with its figures', async 
   const inBoth = (strFromU8(both['paper.md']!) + strFromU8(both['supplement.md']!)).match(/figures\/[\w-]+\.svg/g)!;
   assert.deepEqual(figuresIn(both), inBoth.sort());
   const parts: Parts = await body(review.admin.get(`${review.path}/exports/manuscript-parts.json`));
-  await show(page, parts.paper.sections.find(({ blocks }) => JSON.stringify(blocks).includes('Table S1'))!);
+  await show(
+    page,
+    parts.paper.sections.find(({ blocks }) => JSON.stringify(blocks).includes('Table S1'))!,
+  );
   await page.locator('.manuscript').getByRole('link', { name: 'Table S1' }).first().press('Enter');
   await page.locator('.manuscript figure:focus', { hasText: 'Table S1' }).waitFor();
 

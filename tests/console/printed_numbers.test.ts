@@ -38,9 +38,11 @@ test('pasted and selected text has the numbers that the daemon finds in a quote'
   check(
     ...rows.flatMap(({ text, table, numbers }) =>
       table
-        ? [text, withSd(`«${text}»`)].map(
-            (source): Case => [table, source, new RegExp(`^${numbers.join('( /)? ').replaceAll('.', '\\.')}$`)],
-          )
+        ? [text, withSd(`«${text}»`)].map((source): Case => [
+            table,
+            source,
+            new RegExp(`^${numbers.join('( /)? ').replaceAll('.', '\\.')}$`),
+          ])
         : [],
     ),
   );

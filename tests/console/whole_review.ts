@@ -295,7 +295,10 @@ export async function checkPrisma(page: Page) {
     ),
   ]);
   assert.deepEqual(Object.fromEntries(counted), expected);
-  assert.match(lines.find((line) => line.startsWith('dbr_excluded,'))!, /Wrong study design, ?1/);
+  assert.match(
+    lines.find((line) => line.startsWith('dbr_excluded,'))!,
+    /Wrong study design, ?1/,
+  );
 }
 
 /** The named columns of a CSV file, with the rows sorted. */

@@ -25,7 +25,7 @@ test('Jeyaraman_2020 ends with 96 included after a move half-way', { skip }, asy
 
   const rows = new Map<string, Record<string, string>>(); // a study is included if any of its rows is
   for (const result of ['added', 'matched'])
-    for (let cursor: string | null = ''; cursor !== null; ) {
+    for (let cursor: string | null = ''; cursor !== null;) {
       const page = await body(
         admin.get(`${path}/operations/${id}/rows?result=${result}&limit=500${cursor && `&cursor=${cursor}`}`),
       );
@@ -48,7 +48,7 @@ test('Jeyaraman_2020 ends with 96 included after a move half-way', { skip }, asy
   let votes = 0;
   await Promise.all(
     reviewers.map(async (reviewer) => {
-      for (let next; (next = await screening.next(reviewer)).study !== null || next.reason === 'searching'; ) {
+      for (let next; (next = await screening.next(reviewer)).study !== null || next.reason === 'searching';) {
         if (next.study === null) continue;
         await body(
           screening.decide(
@@ -62,7 +62,7 @@ test('Jeyaraman_2020 ends with 96 included after a move half-way', { skip }, asy
     }),
   );
   const results: string[] = [];
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const page = await body(admin.get(`${path}/studies?limit=500${cursor && `&cursor=${cursor}`}`));
     for (const study of page.items) results.push(study.screening[0].outcome.finalResult);
     cursor = page.next;

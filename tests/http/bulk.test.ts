@@ -18,7 +18,7 @@ after(() => daemon.done());
 
 async function rows(review: Review, id: string, query = '') {
   const all = [];
-  for (let cursor = ''; ; ) {
+  for (let cursor = ''; ;) {
     const page = await body(review.admin.get(`${review.path}/bulk-updates/${id}/rows?limit=2${query}${cursor}`));
     all.push(...page.items);
     if (page.next === null) return all;

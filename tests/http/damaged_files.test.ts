@@ -214,7 +214,7 @@ for (const { method, operation } of fileRoutes) {
     const { review, route, send } = await setUp();
     const below = seeded(SEED);
     await assertExplained(review, await send(''), 'an empty file');
-    for (let sent = 0; sent < FEWEST_COPIES; )
+    for (let sent = 0; sent < FEWEST_COPIES;)
       for (const [name, sample] of Object.entries(route.samples))
         for (const [what, copy] of damaged(sample, below)) {
           await assertExplained(review, await send(copy), `${name}, ${what}`);

@@ -54,7 +54,7 @@ async function requestOf(
   caller: Caller,
   whose = 'me',
 ): Promise<Schemas['LinkRequestView'] | undefined> {
-  for (let cursor = ''; ; ) {
+  for (let cursor = ''; ;) {
     const { items, next }: Schemas['LinkRequestPage'] = await body(
       caller.get(`/v1/${whose}/link-requests?limit=1${cursor}`),
     );

@@ -28,7 +28,7 @@ const record = (review: Review, step: object) => review.admin.post(`${review.pat
 
 async function listed(review: Review, query: string): Promise<Schemas['FlowStudy'][]> {
   const items = [];
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const page: Schemas['FlowStudyPage'] = await body(
       review.admin.get(`${review.path}/prisma/studies?limit=3&${query}${cursor && `&cursor=${cursor}`}`),
     );

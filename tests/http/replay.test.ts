@@ -89,12 +89,12 @@ test(`8 reviewers screen ${expected.name} through a kill -9`, { skip }, async (c
   await Promise.all(reviewers.map(screen));
   assert.equal((await send(reviewers[0]!, '/next', {})).study, null);
 
-  for (let conflicts; (conflicts = await screening.conflicts()).length > 0; )
+  for (let conflicts; (conflicts = await screening.conflicts()).length > 0;)
     for (const conflict of conflicts)
       await body(screening.adjudicate(review.admin, conflict, verdict(labels.get(conflict.studyId)!.included)));
 
   let included = 0;
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const page: Schemas['StudyPage'] = await body(
       review.admin.get(`${review.path}/studies?limit=500${cursor && `&cursor=${cursor}`}`),
     );

@@ -323,11 +323,8 @@ test('a duplicated unit gets new ids, remapped references and provenance', async
   assert.deepEqual(codes((await duplicate({ source: { question: 'arm' } })).problem), ['unknownElement']);
   assert.equal((await body(duplicate())).answerCount, 6);
   const session: Schemas['SessionView'] = await body(ada.get(review.session()));
-  const copies = answers.map(
-    ({ question }) =>
-      session.answers.find(
-        (answer) => answer.question === question && answer.path![0]!.element === request.instanceId,
-      )!,
+  const copies = answers.map(({ question }) =>
+    session.answers.find((answer) => answer.question === question && answer.path![0]!.element === request.instanceId)!,
   );
   assert.deepEqual(
     copies.map((copy) => copy.copiedFrom),

@@ -19,7 +19,7 @@ after(() => daemon.done());
 
 async function list(review: Review, query: string, caller = review.admin): Promise<Schemas['StudyView'][]> {
   const items: Schemas['StudyView'][] = [];
-  for (let cursor = ''; ; ) {
+  for (let cursor = ''; ;) {
     const page = await body(caller.get(`${review.path}/studies?${query}${cursor}`));
     items.push(...page.items);
     if (!page.next) return items;

@@ -93,9 +93,12 @@ for (const seed of SEEDS)
     const means = Array.from({ length: 8 }, someMean);
     const published = await Published.of(daemon, means, { model: 'inverseVariance' });
     const { review, get, post, text } = published;
-    const trials = means.map(
-      (mean, at): Trial => ({ id: review.studies[at]!, mean, published: mean, isIncluded: true }),
-    );
+    const trials = means.map((mean, at): Trial => ({
+      id: review.studies[at]!,
+      mean,
+      published: mean,
+      isIncluded: true,
+    }));
     const definition: Definition = { model: 'inverseVariance' };
     const version = await published.save('Published');
     const files = () => Promise.all([text(`versions/${version}/content`), text(`prisma.svg?report=${version}`)]);

@@ -121,7 +121,7 @@ async function nextStudy(page: Page, review: Review, place: string, done: number
 }
 
 async function answerAdditions(page: Page, review: Review, funder?: string) {
-  for (const done: number[] = []; done.length < TRIALS.length; ) {
+  for (const done: number[] = []; done.length < TRIALS.length;) {
     const { deaths } = TRIALS[await nextStudy(page, review, 'extract', done)]!;
     await sees(page, 'Not handed in');
     assert.equal(await page.getByText('Completed', { exact: true }).count(), 0);
@@ -139,7 +139,7 @@ async function answerAdditions(page: Page, review: Review, funder?: string) {
 
 async function compareAdditions(page: Page, review: Review) {
   await page.getByRole('main').locator('a[href*="/reconcile/"]').first().click();
-  for (const done: number[] = []; done.length < TRIALS.length; ) {
+  for (const done: number[] = []; done.length < TRIALS.length;) {
     await nextStudy(page, review, 'reconcile', done);
     await question(page, 'Funder')
       .getByRole('button', { name: /A charity/ })

@@ -86,7 +86,7 @@ async function tryRow(page: Page, row: Row): Promise<{ result: string; detail: s
   await bar.getByRole('button', { name: 'Fill in' }).waitFor();
   await page.keyboard.press('Enter');
   await bar.locator('[role=status], [role=alert], .fill-question').first().waitFor();
-  for (const question = bar.locator('.fill-question p'); await question.count(); ) {
+  for (const question = bar.locator('.fill-question p'); await question.count();) {
     asked.push(await question.innerText());
     await bar.getByRole('button', { name: replyTo(asked.at(-1)!, row, asked), exact: true }).press('Enter');
   }

@@ -180,7 +180,7 @@ async function answerAdditions(page: Page, review: Review, afterEach: () => Prom
   assert.deepEqual(await todoKinds(page), ['additions']);
   await sees(todoItem(page, 'additions'), '2 studies with additions to answer');
   await todoItem(page, 'additions').getByRole('link').click();
-  for (const left = new Set(review.studies); left.size > 0; ) {
+  for (const left = new Set(review.studies); left.size > 0;) {
     await page.waitForURL(new RegExp(`/extract/.*(${[...left].join('|')})`));
     const at = review.studies.findIndex((id) => page.url().includes(id));
     left.delete(review.studies[at]!);

@@ -49,7 +49,7 @@ test(
       }),
     );
 
-    for (let cursor: string | null = ''; cursor !== null; ) {
+    for (let cursor: string | null = ''; cursor !== null;) {
       const page: Schemas['StudyPage'] = await body(
         review.admin.get(`${review.path}/studies?limit=500${cursor && `&cursor=${cursor}`}`),
       );

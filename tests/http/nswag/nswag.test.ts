@@ -33,7 +33,10 @@ async function run(words: string[], env = {}): Promise<string> {
 async function compile(folder: string, sources: string[]): Promise<string> {
   const version10 = (path: string) => {
     const parent = join(dirname(realpathSync(dotnet)), path);
-    return join(parent, readdirSync(parent).find((name) => name.startsWith('10.'))!);
+    return join(
+      parent,
+      readdirSync(parent).find((name) => name.startsWith('10.'))!,
+    );
   };
   const framework = join(version10('packs/Microsoft.NETCore.App.Ref'), 'ref/net10.0');
   const assemblies = readdirSync(framework).filter((name) => name.endsWith('.dll'));

@@ -42,7 +42,7 @@ export class Follower {
   /** Reads until the feed has no more, and returns the new items. */
   async catchUp(limit = 500): Promise<Change[]> {
     const items: Change[] = [];
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true; hasMore;) {
       const page: Schemas['ChangeFeedPage'] = await body(this.ask(limit));
       assert.ok(page.items.length <= limit);
       this.accept(page);

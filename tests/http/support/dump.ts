@@ -21,6 +21,6 @@ export function deleteProject({ daemon, project }: Review): void {
 
 export function blocksOf(bytes: Buffer): Buffer[] {
   const blocks = [];
-  for (let at = 0; at < bytes.length; ) blocks.push(bytes.subarray(at, (at += bytes.readUInt32LE(at + 12))));
+  for (let at = 0; at < bytes.length;) blocks.push(bytes.subarray(at, (at += bytes.readUInt32LE(at + 12))));
   return blocks;
 }

@@ -25,9 +25,12 @@ const SPARE: Record<Kind, string[]> = {
 export class Labels {
   /** An id is the first label, in lower case. */
   private readonly all = (Object.keys(FIRST) as Kind[]).flatMap((kind) =>
-    FIRST[kind].map(
-      (label): Labelled => ({ id: label.toLowerCase(), kind, label, state: label === 'Rash' ? 'typed' : 'listed' }),
-    ),
+    FIRST[kind].map((label): Labelled => ({
+      id: label.toLowerCase(),
+      kind,
+      label,
+      state: label === 'Rash' ? 'typed' : 'listed',
+    })),
   );
 
   get = (id: string) => this.all.find((each) => each.id === id)!;

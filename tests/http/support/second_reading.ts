@@ -12,7 +12,7 @@ export const startRun = async ({ review, path }: Screening): Promise<string> =>
 
 export async function unread({ admin, path }: Review, run: string, limit = 100): Promise<Question[]> {
   const questions: Question[] = [];
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const page = await body(admin.get(`${path}/model-runs/${run}/questions?limit=${limit}${cursor}`));
     questions.push(...page.items);
     cursor = page.next && `&cursor=${page.next}`;

@@ -7,12 +7,7 @@ type Method = Pick<Schemas['AnalysisDefinition'], 'measure'> & Partial<Schemas['
 
 /** A model with its variants, as one choice. */
 export type ModelChoice =
-  | Schemas['PoolingModel']
-  | 'mantelHaenszelRandom'
-  | 'threeLevel'
-  | 'resultsApart'
-  | 'correlated'
-  | 'glmm';
+  Schemas['PoolingModel'] | 'mantelHaenszelRandom' | 'threeLevel' | 'resultsApart' | 'correlated' | 'glmm';
 
 /** The row with this id, which can be the type of a reported estimate. */
 export const measureWithId = (id: unknown) => EFFECT_MEASURES.find((each) => each.id === id);

@@ -6,9 +6,7 @@ type Stage = Schemas['StageView'];
 type Discussion = Schemas['DiscussionView'];
 
 export type Entry = { id: string; at: string; stageId?: string } & (
-  | { message: Schemas['MessageView'] }
-  | { query: Schemas['DiscussedQuery'] }
-  | { request: Schemas['ChangeRequestView'] }
+  { message: Schemas['MessageView'] } | { query: Schemas['DiscussedQuery'] } | { request: Schemas['ChangeRequestView'] }
 );
 
 /** `stage` is missing for the entries of stages that were deleted. */

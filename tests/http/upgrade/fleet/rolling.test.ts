@@ -38,7 +38,7 @@ class Saver {
 
   /** The Save in flight and `count` more have been accepted. */
   async saved(count: number): Promise<void> {
-    for (const target = this.count + 1 + count; this.count < target; ) await this.#pending;
+    for (const target = this.count + 1 + count; this.count < target;) await this.#pending;
   }
 
   async #save(daemon: Daemon): Promise<void> {

@@ -24,14 +24,12 @@ function useStudies(text: string) {
     while (page?.items.length === 0 && page.next && !signal.aborted) page = await read(page.next);
     const targets = namedFirst(page?.items ?? [], name)
       .slice(0, MOST_OF_A_KIND)
-      .map(
-        (study): Target => ({
-          href: link('studies', study.id),
-          icon: 'studies',
-          name: titleOf(study),
-          detail: citation(study),
-        }),
-      );
+      .map((study): Target => ({
+        href: link('studies', study.id),
+        icon: 'studies',
+        name: titleOf(study),
+        detail: citation(study),
+      }));
     return { q, targets };
   });
   // The studies of earlier words would be opened by a quick Enter.
@@ -48,15 +46,13 @@ export function useTargets(entries: MenuEntry[], typed: string) {
   const syntheses = useGet('/syntheses', {}, undefined, { enabled });
   const studies = useStudies(text);
   const pages = entries.flatMap(({ label, places }) =>
-    places.map(
-      ({ name, path, icon }): Target => ({
-        href: link(path),
-        icon,
-        name,
-        detail: name === label ? '' : label,
-        otherNames: OTHER_NAMES[path],
-      }),
-    ),
+    places.map(({ name, path, icon }): Target => ({
+      href: link(path),
+      icon,
+      name,
+      detail: name === label ? '' : label,
+      otherNames: OTHER_NAMES[path],
+    })),
   );
   const results = [
     ...(analyses.value?.items ?? []).map(({ id, definition }) => [link('analyses', id), definition.name] as const),

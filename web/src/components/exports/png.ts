@@ -38,7 +38,7 @@ export function resolutionChunk(dpi: number): Uint8Array<ArrayBuffer> {
 /** A canvas states no resolution, or that of a screen. */
 function withResolution(png: ArrayBuffer, dpi: number): Blob {
   const parts: BlobPart[] = [png.slice(0, SIGNATURE_BYTES)];
-  for (let at = SIGNATURE_BYTES; at < png.byteLength; ) {
+  for (let at = SIGNATURE_BYTES; at < png.byteLength;) {
     const chunk = new Uint8Array(png, at, CHUNK_FRAME_BYTES + new DataView(png).getUint32(at));
     const type = String.fromCharCode(...chunk.subarray(4, 8));
     if (type !== 'pHYs') parts.push(chunk);

@@ -32,7 +32,7 @@ function caretNear(event: MouseEvent): [Text, number] | undefined {
   if (!span) return undefined;
   const carets: [Text, number][] = [];
   const walker = document.createTreeWalker(span, NodeFilter.SHOW_TEXT);
-  for (let node; (node = walker.nextNode() as Text | null); )
+  for (let node; (node = walker.nextNode() as Text | null);)
     for (let offset = 0; offset <= node.length; offset++) carets.push([node, offset]);
   const range = document.createRange();
   const distances = carets.map((caret) => {

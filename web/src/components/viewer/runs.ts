@@ -40,7 +40,7 @@ function isScriptOf(base: Run, run: Run): boolean {
 
 function scriptsAfterBase(runs: Run[]): Script[] {
   const scripts: Script[] = [];
-  for (let at = 0; at < runs.length; ) {
+  for (let at = 0; at < runs.length;) {
     const base = runs[at++]!;
     const parts: Run[] = [];
     while (runs[at] && gap(runs[at - 1]!, runs[at]!) < MAX_SPACE && isScriptOf(base, runs[at]!))

@@ -15,9 +15,8 @@ function markName({ retracted, replaced }: Schemas['RetractedStudy']): string {
 export function RetractionsPage() {
   const { api, link } = useProject();
   // As a download, which has no time limit: it reads the whole project and its versions.
-  const retractions = useRead(
-    ['retractions'],
-    async (): Promise<Schemas['ProjectRetractions']> => JSON.parse(await (await api.file('/retractions', {})).text()),
+  const retractions = useRead(['retractions'], async (): Promise<Schemas['ProjectRetractions']> =>
+    JSON.parse(await (await api.file('/retractions', {})).text()),
   );
   return (
     <Page title="Retractions" lead="Retracted studies that this review holds or held. Nothing is excluded for you.">

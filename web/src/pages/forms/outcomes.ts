@@ -65,16 +65,14 @@ export function withTests(questions: Question[]): Question[] | undefined {
   if (isAsked || !mean?.parent?.anyOf) return undefined;
   const isBeside = estimate?.unit === mean.unit && estimate?.parent?.questionId === mean.parent.questionId;
   const anyOf = [...new Set([...mean.parent.anyOf, ...((isBeside && estimate?.parent?.anyOf) || [])])];
-  const added = TESTS.map(
-    ({ help, ...test }): Question => ({
-      ...test,
-      id: provisionalId(),
-      kind: 'decimal',
-      help: `${help} Needed only without an SD, SE or interval. For arms, enter it beside the treated one.`,
-      unit: mean.unit,
-      parent: { ...mean.parent!, anyOf },
-    }),
-  );
+  const added = TESTS.map(({ help, ...test }): Question => ({
+    ...test,
+    id: provisionalId(),
+    kind: 'decimal',
+    help: `${help} Needed only without an SD, SE or interval. For arms, enter it beside the treated one.`,
+    unit: mean.unit,
+    parent: { ...mean.parent!, anyOf },
+  }));
   return inOrder(new FormTree([...questions, ...added], []));
 }
 

@@ -42,9 +42,13 @@ export function TodoList({ overview: { steps, todo, complete }, suggestions = []
   const { link, hasRole } = useProject();
   const extracts = steps.some(({ kind, total, state }) => kind === 'extraction' && total > 0 && state !== 'done');
   const trials = useLinkOffers(hasRole('admin') && extracts).value?.total ?? 0;
-  const stops = stopOffers.map(
-    ({ stage, ...offer }): Row => ({ ...offer, key: offer.path, kind: 'stop', icon: 'order', title: stage.name }),
-  );
+  const stops = stopOffers.map(({ stage, ...offer }): Row => ({
+    ...offer,
+    key: offer.path,
+    kind: 'stop',
+    icon: 'order',
+    title: stage.name,
+  }));
   const links: Row = {
     key: 'links',
     kind: 'links',

@@ -26,7 +26,7 @@ export function TagDialog({ filters, onClose }: { filters: Filters; onClose: () 
   const mayShare = hasRole('admin', 'reviewer', 'reconciler', 'queryReviewer');
 
   async function apply(ids: string[], name: string) {
-    for (let sent = 0, skipped = 0; sent < ids.length; ) {
+    for (let sent = 0, skipped = 0; sent < ids.length;) {
       const studyIds = ids.slice(sent, sent + BATCH);
       const request = { studyIds, name, shared: change === 'shared', remove: change === 'remove' };
       skipped += (await api.post('/tags', {}, request, { refresh: false })).skipped;

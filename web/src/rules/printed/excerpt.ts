@@ -61,7 +61,7 @@ function nextGlyph(text: string, selection: Span, glyphs: Paper['glyphs']): numb
 function withGlyphs(excerpt: Excerpt, replies: Replies): string {
   const glyphs = excerpt.paper?.glyphs ?? new Map<number, Glyph>();
   let { text } = excerpt;
-  for (let at; (at = nextGlyph(text, excerpt, glyphs)) !== undefined; ) {
+  for (let at; (at = nextGlyph(text, excerpt, glyphs)) !== undefined;) {
     const { id, stored } = glyphs.get(at)!;
     const [before, after] = [/(?:[\d.·]+ ?)?$/.exec(text.slice(0, at))![0], /^\s?[\d.·]*/.exec(text.slice(at + 1))![0]];
     const itself = /[!-~–]/.test(stored) && !(stored in SIGNS) ? [{ id: stored, label: stored }] : [];

@@ -154,7 +154,7 @@ export const itemsIn = ({ value, second, total, size, intervals }: Statement): I
 export function statementsOf(tokens: Token[], replies: Replies): Statement[] {
   const items = itemsOf(tokens);
   const statements: Statement[] = [];
-  for (let at = 0; at < items.length; ) {
+  for (let at = 0; at < items.length;) {
     const [first, next] = [items[at++]!, items[at]];
     const statement: Statement = { start: first.start, end: first.end, intervals: [] };
     // An operator that no rule took may be a sign that the font misnames.
@@ -164,7 +164,7 @@ export function statementsOf(tokens: Token[], replies: Replies): Statement[] {
       );
     if (areBounds(first, next) && !areBounds(next, items[at + 1])) statement.intervals.push([first, items[at++]!]);
     else statement.value = first;
-    for (let taken; items[at] && (taken = extend(statement, items[at]!, items[at + 1])); ) at += taken;
+    for (let taken; items[at] && (taken = extend(statement, items[at]!, items[at + 1]));) at += taken;
     settleSigns(statement, replies);
     statements.push({ ...statement, start: first.start, end: items[at - 1]!.end });
   }

@@ -267,7 +267,11 @@ export class Staging {
       if (!outcome) this.added.outcomes = unique([...this.added.outcomes, each.outcome], folded);
       if (!point && each.time) this.added.times = unique([...this.added.times, each.time], timeKey);
       const presets = time && each.time ? [{ question: time.id, value: point?.name ?? each.time }, ...spread] : spread;
-      return addResult(arms.find(({ name }) => isSame(name, each.arm))!, outcome?.name ?? each.outcome, presets);
+      return addResult(
+        arms.find(({ name }) => isSame(name, each.arm))!,
+        outcome?.name ?? each.outcome,
+        presets,
+      );
     });
     this.#write(edits);
   }

@@ -250,16 +250,14 @@ export function withTool(questions: Question[], tool: Tool, before?: Tool): Ques
   const first = before?.questions[0];
   const isMoved = !before || !isSame(tool.condition, before.condition);
   const section = first ? first.section : tool.unit && tool.about.rates === 'bias' ? 'Risk of bias' : tool.about.name;
-  const placed = tool.questions.map(
-    (each, at): Question => ({
-      ...each,
-      section: at === 0 ? section : each.id === first?.id ? undefined : each.section,
-      unit: tool.unit,
-      parent: isMoved || !before.questions.some(({ id }) => id === each.id) ? tool.condition : each.parent,
-      toolId,
-      tool: at === 0 && isNamed ? tool.about : undefined,
-    }),
-  );
+  const placed = tool.questions.map((each, at): Question => ({
+    ...each,
+    section: at === 0 ? section : each.id === first?.id ? undefined : each.section,
+    unit: tool.unit,
+    parent: isMoved || !before.questions.some(({ id }) => id === each.id) ? tool.condition : each.parent,
+    toolId,
+    tool: at === 0 && isNamed ? tool.about : undefined,
+  }));
   const merged = first
     ? questions.flatMap((each) => (each === first ? placed : old.has(each) ? [] : each))
     : [...questions, ...placed];

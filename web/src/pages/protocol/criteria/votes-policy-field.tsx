@@ -21,12 +21,10 @@ function choicesOf(preview: Preview): Choice[] {
     { text: 'They still count.', policy: { completed: 'keepCounted' } },
     ...preview.rechecks
       .filter(({ recheck, studies }) => studies > 0 || !recheck.reason)
-      .map(
-        (offer): Choice => ({
-          text: recheckText(offer, preview),
-          policy: { completed: 'keepCounted', recheck: offer.recheck },
-        }),
-      ),
+      .map((offer): Choice => ({
+        text: recheckText(offer, preview),
+        policy: { completed: 'keepCounted', recheck: offer.recheck },
+      })),
     { text: 'They no longer count. The studies are screened again.', policy: { completed: 'needsUpdating' } },
   ];
 }

@@ -12,10 +12,8 @@ export function useChanges(version: string) {
   const { api } = useProject();
   const [{ to }] = useQueryState();
   // As a download, which has no time limit: it reads the whole project at both times.
-  return useRead(
-    ['changes', version, to],
-    async (): Promise<Changes> =>
-      JSON.parse(await (await api.file('/versions/{version}/changes', { version }, { to })).text()),
+  return useRead(['changes', version, to], async (): Promise<Changes> =>
+    JSON.parse(await (await api.file('/versions/{version}/changes', { version }, { to })).text()),
   );
 }
 
