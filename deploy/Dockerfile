@@ -5,7 +5,7 @@
 FROM debian:12-slim AS build
 WORKDIR /src
 # It installs GCC 16 and Node.js 26.
-COPY --from=mambaorg/micromamba:2.3.3 /bin/micromamba /usr/local/bin/
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 COPY deploy/bootstrap deploy/
 RUN sh deploy/bootstrap demo && apt-get install -q -y --no-install-recommends ccache
 COPY Makefile VERSION ./

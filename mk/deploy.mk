@@ -81,6 +81,6 @@ check-container: $(NPM_PACKAGES)
 	    $(ESBUILD) --platform=node --packages=external --sourcemap --outdir=$(CONTAINER_CHECK)/tests tests/container/*.test.ts && \
 	    DOCKER_COMPOSE=$(abspath $(CONTAINER_CHECK))/docker-compose EVIDENCED_FILE_TIMEOUT=5400 $(RUN_NODE) $(CONTAINER_CHECK)/tests; \
 	else \
-	    echo 'skipped: check-container needs docker-compose or micromamba, and: sh deploy/bootstrap check-container && podman pull $(BASE_IMAGE)'; \
+	    echo 'skipped: check-container needs docker-compose or micromamba, and: sh deploy/bootstrap check-container && podman pull $(BASE_IMAGE) docker.io/mambaorg/micromamba:2'; \
 	    echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE); \
 	fi
