@@ -532,6 +532,7 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
     copy->form_seq = study->elements.form_seq;
     copy->first_final_ms = first_final_ms(&study->elements);
     copy->is_imported = study->study != NULL && study->study->origin != NULL && study->study->origin->has_answers;
+    copy->is_corrected = study->gold != NULL && !evd_uuid_is_nil(study->gold->previous);
     if (study->study != NULL) copy->year = (int)study->study->year;
     if (copy->reason == EVD_NOT_OMITTED) {
         if (copying.form->has_results)

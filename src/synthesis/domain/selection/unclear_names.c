@@ -385,19 +385,16 @@ void evd_unclear_names_find(const struct evd_analysis_rules *rules, const struct
         const bool is_excluded = evd_text_equal(shown->reason, evd_unpooled_code(EVD_UNPOOLED_EXCLUDED));
         if (is_excluded) check_exclusion(&search, study->id, evd_uuid_map_get(exclusions, study->id));
         if (study->is_imported && has_rows) check_joined_descriptions(&search, study);
-        if (study->is_imported && !is_excluded && !has_rows && !evd_analysis_study_is_outside(shown))
-            check_baseline(&search, study);
-        if (!is_excluded) check_renamed_arms(&search, study);
-        /* An import names its other doubts itself. */
-        if (is_excluded || study->is_imported) continue;
-        if (evd_analysis_study_is_outside(shown)) continue;
+        if (is_excluded) continue;
+        const bool is_outside = evd_analysis_study_is_outside(shown);
+        check_renamed_arms(&search, study);
+        if (!has_rows && !is_outside) check_baseline(&search, study);
+        /* An import names its other doubts itself, but it has not seen what a correction entered. */
+        if (is_outside || (study->is_imported && !study->is_corrected)) continue;
         check_typed_outcomes(&search, study);
         if (has_rows || evd_text_equal(shown->reason, evd_unpooled_code(EVD_UNPOOLED_NOT_JUDGED)))
             check_judgements(&search, bias_form, study);
         check_everybody(&search, study);
-        if (has_rows)
-            check_control(&search, study, unusual, &pooling->opposed_controls);
-        else
-            check_baseline(&search, study);
+        if (has_rows) check_control(&search, study, unusual, &pooling->opposed_controls);
     }
 }

@@ -160,6 +160,7 @@ struct evd_study_data {
     int64_t form_seq;       /* the version of the form that its reviewers answered */
     int64_t first_final_ms; /* when its oldest final answer was published */
     bool is_imported;       /* its first final answers came from a file */
+    bool is_corrected;      /* its final answers are not the first ones */
     int year;               /* of publication, or 0 */
     bool is_retracted;      /* any of its reports */
 };
