@@ -403,7 +403,7 @@ types:
       ids: What its outcomes and subgroups refer to. Send them back. A name without one means what has that label now.
   analysis:
     description: A stored analysis.
-    members: {id: Its id., version: Rises with each update., definition: What it pools., actorId: Who stored this version., at: When it was stored., ownModel: "It keeps its model when the review's methods change, even if they now have the same.", assumedCorrelation: "Its `rowCorrelation` is still the one that the import assumed, so changing it is no amendment."}
+    members: {id: Its id., version: Rises with each update., definition: What it pools., actorId: Who stored this version., at: When it was stored., ownModel: "It keeps its model when the review's methods change, even if they now have the same.", assumedCorrelation: "Its `rowCorrelation` is still the one that the import assumed, so changing it is no amendment.", number: "The number, such as 1.2, that its name began with until it was renamed. The manuscript keeps it."}
   analysis_list:
     description: A project's analyses.
     members:

@@ -11,6 +11,7 @@
 #include "evidenced/synthesis/domain/definition/defaults.h"
 #include "evidenced/synthesis/domain/identity/arms.h"
 #include "evidenced/synthesis/domain/imported/doubts.h"
+#include "evidenced/synthesis/domain/manuscript/analyses.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "synthesis/commands/omitted.h"
 
@@ -110,6 +111,7 @@ static struct evd_analysis_plan next_plan(struct evd_call *call, const struct ed
                                           .version = edit->base_version + 1,
                                           .definition = edit->definition,
                                           .composed = edit->definition == NULL ? NULL : edit->definition->composed,
+                                          .number = evd_analysis_kept_number(stored, edit->definition),
                                           .actor = call->caller,
                                           .at = call->now_ms};
     next.seq++;

@@ -7,9 +7,16 @@
 
 /* The "1.2" of "1.2 Pain". Empty for another title. */
 static struct evd_text number_in(struct evd_text title) {
+    if (title.size_bytes == 0) return (struct evd_text){0};
     size_t digits = strspn(title.bytes, "0123456789"), size_bytes = strspn(title.bytes, "0123456789.");
     bool is_number = digits > 0 && size_bytes > digits + 1 && title.bytes[size_bytes] == ' ';
-    return (struct evd_text){title.bytes, is_number ? size_bytes : 0};
+    return is_number ? (struct evd_text){title.bytes, size_bytes} : (struct evd_text){0};
+}
+
+struct evd_text evd_analysis_kept_number(const struct evd_analysis *stored,
+                                         const struct evd_analysis_definition *next) {
+    if (stored == NULL || next == NULL || number_in(next->name).size_bytes > 0) return (struct evd_text){0};
+    return stored->number.size_bytes > 0 ? stored->number : number_in(stored->definition->name);
 }
 
 /* Only from 1.1 on, because a title may also begin with a dose. */
@@ -23,8 +30,9 @@ static bool have_own_numbers(struct evd_written_analyses analyses) {
 /* The 4 of "4.8", or 0. */
 static uint64_t group_of(struct evd_text number) {
     uint64_t group;
+    if (number.size_bytes == 0) return 0;
     const struct evd_text digits = {number.bytes, strspn(number.bytes, "0123456789")};
-    return number.size_bytes > 0 && evd_text_to_u64(digits, &group) ? group : 0;
+    return evd_text_to_u64(digits, &group) ? group : 0;
 }
 
 /* Their prediction intervals may differ, by the method alone. */
@@ -99,7 +107,7 @@ static void take_own_numbers(struct evd_written_analyses analyses, struct evd_ar
             each->number = evd_text_print(arena, "%llu.%zu", last_group + 1, ++added);
             continue;
         }
-        const size_t skipped = each->number.size_bytes + 1;
+        const size_t skipped = each->kept_number.size_bytes > 0 ? 0 : each->number.size_bytes + 1;
         each->title = (struct evd_text){each->title.bytes + skipped, each->title.size_bytes - skipped};
         each->number = evd_text_copy(arena, each->number);
     }
@@ -126,7 +134,7 @@ void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena 
     bool has_main = false;
     for (struct evd_written_analysis *each = analyses.items; each < end; each++) {
         has_main |= each->role == EVD_ANALYSIS_MAIN;
-        each->number = number_in(each->title);
+        each->number = each->kept_number.size_bytes > 0 ? each->kept_number : number_in(each->title);
     }
     const bool are_numbered = have_own_numbers(analyses);
     if (are_numbered) take_own_numbers(analyses, arena);

@@ -251,6 +251,7 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
         written->open_findings = count_open_findings(reading->checks, written->id);
         written->is_primary = is_of_primary_outcome(&reading->report->methods, stored->items[i].definition);
         written->main_id = evd_analysis_main_of(stored->plan, stored->items[i].definition);
+        written->kept_number = stored->items[i].number;
         size_bytes += written->size_bytes;
     }
     for (size_t i = 0; i < reading->analyses.count; i++)

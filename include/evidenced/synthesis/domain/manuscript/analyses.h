@@ -65,7 +65,8 @@ struct evd_written_analysis {
     int64_t open_findings;
     struct evd_text without_retracted; /* the result, as a sentence; empty without retracted studies */
     struct evd_studies_not_pooled not_pooled;
-    evd_uuid main_id; /* see evd_analysis_main_of */
+    evd_uuid main_id;            /* see evd_analysis_main_of */
+    struct evd_text kept_number; /* see evd_analysis_kept_number */
     /* Set by evd_analyses_number: */
     struct evd_text number;
     const struct evd_written_analysis *main; /* to which it belongs, or NULL */
@@ -104,5 +105,11 @@ void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd
 
 /** A section for each analysis, and one on reporting bias. Nothing without analyses. */
 void evd_analyses_write_results(struct evd_written_analyses analyses, struct evd_builder *builder);
+
+/**
+ * The number that an analysis keeps when it gets the definition `next`: "1.2" if "1.2 Pain" becomes "Pain at rest".
+ * Empty if the new name has a number, if it never had one, or if either argument is NULL. Borrows from `stored`.
+ */
+struct evd_text evd_analysis_kept_number(const struct evd_analysis *stored, const struct evd_analysis_definition *next);
 
 #endif
