@@ -12,11 +12,14 @@ bool evd_page_section_is_shown(const struct evd_manuscript_section *section) {
            !evd_text_equal(section->id, EVD_TEXT("checklist"));
 }
 
-/* Other gaps are statements that the records lack, and that the paper may well have. */
+/*
+ * Only what Checks lists: its findings and the unfinished work. Other gaps, such as a title or a caption, are
+ * statements that the records lack, and that the paper may well have.
+ */
 static bool is_open_work(const struct evd_manuscript_run *run) {
     const int place = run->place.value;
-    return run->kind.value == EVD_RUN_GAP && (place == EVD_PLACE_ANALYSES || place == EVD_PLACE_CHECKS ||
-                                              place == EVD_PLACE_CONFLICTS || place == EVD_PLACE_OVERVIEW);
+    return run->kind.value == EVD_RUN_GAP &&
+           (place == EVD_PLACE_CHECKS || place == EVD_PLACE_CONFLICTS || place == EVD_PLACE_OVERVIEW);
 }
 
 /* A reader is told what is left out or outdated, but not what the authors still have to do. */
@@ -35,7 +38,6 @@ static const char *gap_text(const struct evd_manuscript_run *run) {
 bool evd_page_is_unfinished(const struct evd_manuscript *manuscript) {
     for (size_t i = 0; i < manuscript->sections.count; i++) {
         const struct evd_manuscript_section *section = &manuscript->sections.items[i];
-        if (evd_text_equal(section->id, EVD_TEXT("open-findings"))) return true;
         for (size_t at = 0; at < section->blocks.count; at++)
             for (size_t run = 0; run < section->blocks.items[at].runs.count; run++)
                 if (is_open_work(&section->blocks.items[at].runs.items[run])) return true;

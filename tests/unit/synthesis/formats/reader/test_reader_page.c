@@ -1,6 +1,7 @@
 #include "../../../../support/test.h"
 
 #include "evidenced/synthesis/domain/manuscript/builder.h"
+#include "evidenced/synthesis/domain/manuscript/open_findings.h"
 #include "evidenced/synthesis/formats/reader/page.h"
 #include "synthesis/formats/reader/html.h"
 
@@ -153,6 +154,18 @@ START_TEST(a_gap_is_marked_without_its_text) {
 }
 END_TEST
 
+START_TEST(only_what_checks_lists_makes_a_review_unfinished) {
+    struct review *review = review_new();
+    evd_builder_gap(review->builder, EVD_PLACE_ANALYSES, "Write a caption.");
+    evd_open_findings_write(NULL, 0, true, true, review->builder);
+    LACKS(html_of(review), "not finished");
+    review = review_new();
+    const struct evd_open_finding_kind kind = {.title = EVD_TEXT("Slips"), .effect = EVD_TEXT("Wrong."), .count = 1};
+    evd_open_findings_write(&kind, 1, true, true, review->builder);
+    HAS(html_of(review), "This review is not finished.");
+}
+END_TEST
+
 START_TEST(a_plots_rows_become_links) {
     struct evd_buffer out;
     evd_buffer_init(&out, &arena, 0);
@@ -200,6 +213,6 @@ END_TEST
 
 EVD_TEST_MAIN("formats: the reader's page", hostile_text_stays_text, a_number_says_where_it_comes_from,
               a_weight_is_rounded_as_in_the_plot, the_top_names_an_expression_of_concern_unless_the_report_is_retracted,
-              a_gap_is_marked_without_its_text, a_plots_rows_become_links,
-              a_page_as_large_as_that_of_the_largest_import_is_written, a_page_past_the_limit_leaves_out_its_data_first,
-              a_page_without_its_sources_has_no_link_to_them)
+              a_gap_is_marked_without_its_text, only_what_checks_lists_makes_a_review_unfinished,
+              a_plots_rows_become_links, a_page_as_large_as_that_of_the_largest_import_is_written,
+              a_page_past_the_limit_leaves_out_its_data_first, a_page_without_its_sources_has_no_link_to_them)
