@@ -198,9 +198,9 @@ static bool is_append_only(evd_collection in) {
     return is_immutable(in) || in == EVD_IN_MODEL_RUN || in == EVD_IN_COMMAND_LEDGER || in == EVD_IN_PROFILE_VERSION ||
            in == EVD_IN_DECISION || in == EVD_IN_OUTCOME_VERSION || in == EVD_IN_RECONCILIATION_VERSION ||
            in == EVD_IN_GOLD_SNAPSHOT || in == EVD_IN_PROTOCOL_ENTRY || in == EVD_IN_EXTERNAL_STEP ||
-           in == EVD_IN_FLOW_REPORT || in == EVD_IN_FLOW_CHUNK || in == EVD_IN_VERSION_CHUNK ||
-           in == EVD_IN_STUDY_EVENT || in == EVD_IN_ANALYSIS_PLAN || in == EVD_IN_GRADE_SET ||
-           in == EVD_IN_ORIGIN_REPORT || in == EVD_IN_SYNTHESIS_SET || in == EVD_IN_OUTSIDE_FIGURE;
+           in == EVD_IN_FLOW_CHUNK || in == EVD_IN_VERSION_CHUNK || in == EVD_IN_STUDY_EVENT ||
+           in == EVD_IN_ANALYSIS_PLAN || in == EVD_IN_GRADE_SET || in == EVD_IN_ORIGIN_REPORT ||
+           in == EVD_IN_SYNTHESIS_SET || in == EVD_IN_OUTSIDE_FIGURE;
 }
 
 static void check_write(struct evd_call *call, const struct sought *written, const struct evd_uuid_map *packed,

@@ -4,13 +4,31 @@
 #include "evidenced/domain/as_of.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/writes.h"
+#include "evidenced/workflow/batch.h"
+#include "evidenced/workflow/outcomes.h"
 
 #include "version.inc"
 
 const struct evd_parameter evd_parameter_previous = {.name = "previous", .kind = EVD_PARAMETER_UUID};
 
 evd_stamp evd_version_cut(const struct evd_flow_report *version) {
-    return version->flow->as_of != 0 ? evd_as_of_time(version->flow->as_of) : version->base.stamp;
+    return version->flow->as_of != 0 ? evd_as_of_time(version->flow->as_of) : evd_version_saved_stamp(version);
+}
+
+evd_stamp evd_version_saved_stamp(const struct evd_flow_report *version) {
+    return version->saved_stamp != 0 ? version->saved_stamp : version->base.stamp;
+}
+
+struct evd_outcome evd_version_name_read(struct evd_call *call, struct evd_text name, evd_uuid renamed) {
+    if (evd_text_is_blank(name)) return evd_invalid(call, "/name", EVD_ERROR_EMPTY);
+    bool is_taken = false;
+    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_flow_reports); evd_batch_next(call, &batch);)
+        for (size_t i = 0; i < batch.count; i++) {
+            const struct evd_flow_report *other = batch.records[i];
+            is_taken |= !evd_uuid_equal(other->base.id, renamed) &&
+                        evd_text_equal_ignoring_case(evd_text_trim(other->name), evd_text_trim(name));
+        }
+    return is_taken ? evd_invalid(call, "/name", EVD_ERROR_VERSION_NAME_TAKEN) : evd_ok();
 }
 
 struct evd_outcome evd_version_not_found(void) {

@@ -683,6 +683,10 @@ static void pin_versions(void) {
                     "insert commandLedger 1\ninsert updateHistory 1\n"),
                 "versionId");
     free(body);
+    (void)id_in(pin(&evd_command_rename_version, ids, house.admin, "{\"name\":\"W\"}",
+                    "get membership 1\nget commandLedger 1\nget flowReport 1\nscan flowReport 1\n"
+                    "insert commandLedger 1\nreplace flowReport 1\n"),
+                "id");
     pin_view(&evd_command_list_versions, ids, house.admin, "get membership 1\nscan flowReport 1\n");
     pin_view(&evd_command_get_version, ids, house.admin, "get membership 1\nget flowReport 1\n");
     pin_view(&evd_command_get_update, ids, house.admin, "get membership 1\nget updateHistory 1\nget flowReport 1\n");

@@ -393,6 +393,7 @@ static void update(struct evd_ids ids) {
     (void)create(&evd_command_save_version, ids.project, 934003, "{\"name\":\"Second\"}");
     *saves = 0;
     (void)create(&evd_command_save_version, ids.project, 934004, "{\"name\":\"Third\"}");
+    ask_for(&evd_command_rename_version, ids, house.admin, 934099, "{\"name\":\"Earliest\"}");
     evd_test_clock_advance(&house.clock, 600000);
     view(&evd_command_list_versions, ids, house.admin);
     view(&evd_command_get_version, ids, house.admin);

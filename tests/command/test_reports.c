@@ -32,8 +32,8 @@ START_TEST(verify_finds_a_changed_count_and_a_changed_or_lost_study_list) {
     house_furnish(&house, 1, 2);
     struct evd_ids ids = {.project = house.project};
     for (unsigned damage = 0; damage <= 3; damage++) {
-        struct reply reply =
-            ask_ok(&house, &evd_command_freeze_flow, ids, house.admin, command_id(5000 + damage), "{\"name\":\"R\"}");
+        struct reply reply = ask_ok(&house, &evd_command_freeze_flow, ids, house.admin, command_id(5000 + damage),
+                                    evd_text_print(&arena, "{\"name\":\"R%u\"}", damage).bytes);
         struct evd_flow_report *report = BEHIND_READ(&house, flow_report, imports_id(&reply, "id"), &arena);
         struct evd_flow_chunk *chunk =
             BEHIND_READ(&house, flow_chunk, evd_made_id("flowChunk", house.project, report->base.id, 0), &arena);
@@ -59,8 +59,8 @@ START_TEST(a_version_whose_file_is_damaged_is_not_served_and_verify_finds_it) {
     house_furnish(&house, 1, 2);
     struct evd_ids ids = {.project = house.project};
     for (unsigned damage = 0; damage <= 2; damage++) {
-        struct reply reply =
-            ask_ok(&house, &evd_command_save_version, ids, house.admin, command_id(5100 + damage), "{\"name\":\"V\"}");
+        struct reply reply = ask_ok(&house, &evd_command_save_version, ids, house.admin, command_id(5100 + damage),
+                                    evd_text_print(&arena, "{\"name\":\"V%u\"}", damage).bytes);
         ids.version = imports_id(&reply, "id");
         struct evd_version_chunk *chunk =
             BEHIND_READ(&house, version_chunk,

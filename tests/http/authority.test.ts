@@ -128,7 +128,7 @@ const rights: [Role[], string[]][] = [
   [['admin'], ['assignTask', 'approveUnanimous', 'withdrawMemberWork', 'releaseMember', 'setFormConsensus']],
   [['admin', 'reconciler'], ['getFlow', 'getFlowSvg', 'getFlowCsv', 'listFlowStudies', 'listFlowReports', 'listExternalSteps', 'getProfileAgreement']],
   [['admin', 'reconciler'], ['listVersions', 'getVersion', 'getVersionContent', 'exportVersionManuscript', 'exportVersionManuscriptParts', 'getChanges', 'exportChangeSteps', 'getUpdate', 'listSearchedSources', 'exportDroppedCsv', 'exportDroppedXlsx']],
-  [['admin'], ['saveVersion', 'startUpdate', 'stopUpdate']],
+  [['admin'], ['saveVersion', 'renameVersion', 'startUpdate', 'stopUpdate']],
   [['admin'], ['freezeFlow', 'recordExternalStep', 'getImportSource', 'setImportSource', 'getFormAgreement']],
   [['admin', 'reviewer'], ['setRetrieval']],
   [['admin'], ['linkReport', 'unlinkReport', 'listLinkSuggestions', 'dismissLinkSuggestion']],

@@ -1,6 +1,7 @@
 // Updating a review from RevMan: who extracts what, and what the changes and the manuscript say.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { redefine } from './support/analyses.js';
 import { Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { reconcile } from './support/gold.js';
@@ -104,6 +105,49 @@ test('correcting the name of an arm revises no data', async () => {
   });
   assert.ok(corrected.answers.some(({ value }) => value === 'Penicillin'));
   assert.doesNotMatch(textOf(await manuscriptOf(review), 'collection'), /We revised/);
+});
+
+test('a correction that marks the wrong arm of an imported study as its control is a finding', async () => {
+  const { review, get, aas } = await updating();
+  const opposed = async () =>
+    ((await get('/checks')).findings as Schemas['Finding'][]).filter(({ cause }) => cause === 'opposedControl');
+  assert.deepEqual(await opposed(), []);
+  const task = `/studies/${aas}/forms/${review.form}`;
+  const { answers }: Schemas['GoldView'] = await get(`${task}/gold`);
+  const swapped = answers
+    .filter(({ question }) => question === 'control')
+    .map(({ question, path, revision, value }) => ({ question, path, baseRevision: revision, value: !value }));
+  assert.equal(swapped.length, 2);
+  await reconcile(review.admin, review.path + task, { answers: swapped });
+  assert.match(JSON.stringify(await opposed()), /Its control, “Drug”, is grouped opposite/);
+});
+
+test('a renamed analysis keeps its number, unless the new name has one', async () => {
+  const { review, get } = await updating();
+  const [pain, , quinsy]: Schemas['Analysis'][] = (await get('/analyses')).items;
+  const titles = async () =>
+    (await manuscriptOf(review)).sections
+      .flatMap(({ title, analysisId }) => (analysisId ? title.replace(/:.*/, '') : []))
+      .sort();
+  await redefine(review, quinsy!.id, { name: 'Abscess' });
+  await redefine(review, quinsy!.id, { name: 'Peritonsillar abscess' });
+  await redefine(review, pain!.id, { name: 'Sore throat' });
+  assert.deepEqual(await titles(), [
+    'Analysis 1.1. Sore throat',
+    'Analysis 1.2. Pain by blinding',
+    'Analysis 1.3. Peritonsillar abscess',
+  ]);
+  await redefine(review, quinsy!.id, { name: '2.1 Abscess' });
+  assert.equal((await titles())[2], 'Analysis 2.1. Abscess');
+});
+
+test('the changes name the subgroup that moved under a total, and no other', async () => {
+  const { aas, changes, replace } = await updating();
+  for (let copy = 0; copy < 2; copy++) await replace(aas, 21, 12);
+  const { steps } = (await changes()).analyses.find(({ name }) => name.includes('by blinding'))!;
+  const details = steps.flatMap((step) => step.details ?? []);
+  assert.equal(details.length, 1);
+  assert.match(details[0]!, /^The subgroup “Open” was 0\.77 .*, and is now 0\.44 /);
 });
 
 test('a correction names the copies that it missed, and the methods say that imported data were revised', async () => {

@@ -412,3 +412,27 @@ test('the studies of an imported review are included without a search, and are t
   const changes: Schemas['ReviewChanges'] = await body(get(`versions/${version.id}/changes`));
   assert.deepEqual(new Set(changes.analyses.map(({ status }) => status)), new Set(['unchanged']));
 });
+
+test('no two versions have one name, and a rename changes nothing else', async () => {
+  const published = await Published.of(daemon, [30, 33]);
+  const { review, get, post, text } = published;
+  const send = (path: string, request: object) => review.admin.post(`${review.path}/${path}`, request);
+  const first = await published.save('Frist');
+  const frozen: string = (await post('prisma/reports', { name: 'Frozen' })).id;
+  await published.add(20);
+  for (const path of ['versions', 'prisma/reports', `versions/${frozen}/name`])
+    assert.equal((await send(path, { name: ' frist' })).json.errors[0].code, 'versionNameTaken', path);
+
+  const [saved, content] = [await get(`versions/${first}`), await text(`versions/${first}/content`)];
+  await post(`versions/${first}/name`, { name: 'First', baseName: 'Frist' });
+  assert.deepEqual(await get(`versions/${first}`), { ...saved, name: 'First' });
+  assert.equal(await text(`versions/${first}/content`), content);
+  assert.match(await text(`versions/${first}/review.html`), /Version “<bdi>First</);
+  assert.equal((await send(`versions/${first}/name`, { name: 'Late', baseName: 'Frist' })).json.outcome, 'StaleBase');
+  assert.equal((await send(`versions/${review.project}/name`, { name: 'None' })).status, 404);
+
+  await post(`versions/${frozen}/name`, { name: 'Frist' });
+  const { studiesBefore, studiesAfter } = await published.changes(frozen);
+  assert.deepEqual([studiesBefore, studiesAfter], [2, 3], 'it still shows the review of its own time');
+  await verified(review);
+});

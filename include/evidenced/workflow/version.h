@@ -14,6 +14,15 @@ extern const struct evd_parameter evd_parameter_previous;
 /** The stamp as of which the saved version shows the project. */
 evd_stamp evd_version_cut(const struct evd_flow_report *version);
 
+/** The stamp of the command that saved the version. A rename does not change it. */
+evd_stamp evd_version_saved_stamp(const struct evd_flow_report *version);
+
+/**
+ * For a read hook: ValidationFailed at /name if the name is blank, or if a version other than `renamed` (nil for a new
+ * one) has it. Case and surrounding spaces make no difference. Reads all versions.
+ */
+struct evd_outcome evd_version_name_read(struct evd_call *call, struct evd_text name, evd_uuid renamed);
+
 /** A NotFound refusal that says that the project has no such version. */
 struct evd_outcome evd_version_not_found(void);
 

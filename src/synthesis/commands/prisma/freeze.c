@@ -1,11 +1,16 @@
 /* Freezing the flow as a report that never changes. */
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/version.h"
 #include "synthesis/commands/prisma/prisma.h"
 
-static struct evd_outcome freeze_refuse(struct evd_call *call) {
+static void freeze_read(struct evd_call *call) {
     const struct evd_freeze_request *request = call->request;
-    return evd_text_is_blank(request->name) ? evd_invalid(call, "/name", EVD_ERROR_EMPTY) : evd_flow_refuse(call);
+    const struct evd_outcome name = evd_version_name_read(call, request->name, evd_uuid_nil());
+    if (name.code == EVD_OK)
+        evd_flow_read(call);
+    else
+        EVD_CALL_STATE(call, evd_flow_reads)->outcome = name;
 }
 
 static void freeze_derive(struct evd_call *call) {
@@ -20,7 +25,7 @@ const struct evd_command evd_command_freeze_flow = {
     EVD_DEFINITION_COMMAND("FreezeFlow", "/prisma/reports", freeze_request, record_receipt),
     .query = EVD_QUERY(EVD_FLOW_PARAMETERS, EVD_FLOW_SCOPE_PARAMETERS),
     .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED),
-    .read = evd_flow_read,
-    .refuse = freeze_refuse,
+    .read = freeze_read,
+    .refuse = evd_flow_refuse,
     .derive = freeze_derive,
 };

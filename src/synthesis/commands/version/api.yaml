@@ -11,7 +11,8 @@ operations:
     audit: Saved a version
     description: |
       Stores the flow, the included studies, each analysis with its rows and result, the summary of findings and the manuscript.
-      It includes every command acknowledged before this request, and never changes. It is also a frozen PRISMA report.
+      It includes every command acknowledged before this request, and its content never changes. It is also a frozen PRISMA report.
+      No two versions have one name.
 
       This is a long read. A version holds at most 64 MiB besides its uploaded figures. To fit, it leaves out and names
       the manuscript's largest tables.
@@ -32,6 +33,14 @@ operations:
     description: |
       Its name, time and size, without its content.
     response: *version
+  RenameVersion:
+    tag: Versions
+    summary: Rename a version
+    audit: Renamed a version
+    description: |
+      Lists, comparisons and its reader's page use the new name. The saved content and its digest stay as they are.
+    request: {name: Second submission, baseName: Secnod submission}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f002, stamp: "117203451199488009", id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, version: 2}
   GetVersionContent:
     tag: Versions
     summary: Get all that a version holds
@@ -245,7 +254,7 @@ types:
       title: The same in words.
       totals: The result after it.
       studies: Those whose rows it changes.
-      details: A sentence for each method or further statistic that it changes. Only for `definition`, and for a step that changes no row or total.
+      details: A sentence for each subgroup that moves under a total. For `definition`, and for a step that changes no row or total, also one for each method or further statistic that it changes.
   analysis_change:
     description: How an analysis changed.
     members:

@@ -1,7 +1,8 @@
-/* Saving and listing the versions of a review. */
+/* Saving, renaming and listing the versions of a review. */
 #include "evidenced/synthesis/reports/versions/version.h"
 
 #include "commands/support.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/reports/stored/version_view.h"
 #include "evidenced/workflow/definition.h"
@@ -25,11 +26,11 @@ static void save_read(struct evd_call *call) {
     /* The runtime checks the role only after this hook. */
     if (!evd_authority_has(call->membership, call->command->needs))
         state->outcome = evd_outcome_of(EVD_REFUSED);
-    else if (evd_text_is_blank(request->name))
-        state->outcome = evd_invalid(call, "/name", EVD_ERROR_EMPTY);
     else if (request->is_as_imported && as_of_ms == 0)
         state->outcome = evd_invalid(call, "/asImported", EVD_ERROR_NOT_IMPORTED);
     else
+        state->outcome = evd_version_name_read(call, request->name, evd_uuid_nil());
+    if (state->outcome.code == EVD_OK)
         state->outcome = evd_version_draft_read(call, request->name, as_of_ms, &state->draft);
     call->state = state;
 }
@@ -49,6 +50,47 @@ const struct evd_command evd_command_save_version = {
     .read = save_read,
     .refuse = save_refuse,
     .derive = save_derive,
+};
+
+struct renaming {
+    const struct evd_flow_report *version;
+    struct evd_outcome name;
+};
+
+static void rename_read(struct evd_call *call) {
+    const struct evd_rename_request *request = call->request;
+    struct renaming *state = EVD_CALL_STATE(call, renaming);
+    EVD_WANT(call, FLOW_REPORT, call->ids.version, &state->version);
+    evd_reader_fetch(call);
+    state->name = evd_version_name_read(call, request->name, call->ids.version);
+}
+
+static struct evd_outcome rename_refuse(struct evd_call *call) {
+    const struct evd_rename_request *request = call->request;
+    const struct renaming *state = call->state;
+    if (state->version == NULL) return evd_version_not_found();
+    if (request->base_name.size_bytes > 0 && !evd_text_equal(request->base_name, state->version->name))
+        return (struct evd_outcome){.code = EVD_STALE_BASE, .members = EVD_TEXT("\"base\":\"name\"")};
+    return state->name;
+}
+
+static void rename_derive(struct evd_call *call) {
+    const struct evd_rename_request *request = call->request;
+    const struct renaming *state = call->state;
+    struct evd_flow_report *version = EVD_CHANGE(call, flow_report, state->version);
+    version->saved_stamp = evd_version_saved_stamp(state->version);
+    version->name = request->name;
+    EVD_REPLACE_RECORD(call, flow_report, version);
+    evd_receipt_of_record(call, &version->base);
+}
+
+const struct evd_command evd_command_rename_version = {
+    EVD_DEFINITION_COMMAND("RenameVersion", "/versions/{version}/name", rename_request, record_receipt),
+    .level = EVD_LEVEL_SAFE_DEFAULTS,
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_VALIDATION_FAILED),
+    .read = rename_read,
+    .refuse = rename_refuse,
+    .derive = rename_derive,
 };
 
 struct listing {
@@ -110,7 +152,6 @@ static void get_derive(struct evd_call *call) {
 const struct evd_command evd_command_get_version = {
     EVD_VIEW("GetVersion", VERSIONS_PATH "/{version}", EVD_CAN_EXPORT),
     .answer = &evd_type_review_version,
-    .immutable = true,
     .read = get_read,
     .refuse = get_refuse,
     .derive = get_derive,

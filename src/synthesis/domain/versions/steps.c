@@ -6,6 +6,7 @@
 #include "evidenced/synthesis/domain/analysis/time_words.h"
 #include "evidenced/synthesis/domain/identity/printed.h"
 #include "evidenced/synthesis/domain/versions/totals.h"
+#include "evidenced/synthesis/domain/wording/effects.h"
 #include "synthesis/domain/versions/statistics.h"
 
 #include <assert.h>
@@ -184,6 +185,40 @@ static struct evd_text restriction_warning(struct evd_text earlier, struct evd_a
     return evd_text_print(arena, "The earlier result was restricted to “" EVD_TEXT_FMT "”.", EVD_TEXT_ARG(earlier));
 }
 
+static struct evd_text subgroup_text(struct stop stop, struct evd_text name) {
+    const struct evd_analysis_subgroup *subgroup = EVD_LIST_FIND(stop.totals->subgroups, name, name);
+    if (subgroup == NULL) return EVD_TEXT("absent");
+    return subgroup->pooled == NULL ? EVD_TEXT("not pooled")
+                                    : evd_total_text(&stop.format, subgroup->pooled, subgroup->unconverted);
+}
+
+/* The text of a total hides its subgroups, which can move while it stays. */
+static void add_moved_subgroups(const struct run *run, struct evd_change_step *step, struct stop next) {
+    enum { MOST_DETAILS = 20 };
+    const struct evd_pooled_totals *const sides[] = {next.totals, run->last.totals};
+    if (sides[0]->subgroups.count == 0 || sides[1]->subgroups.count == 0) return;
+    if (sides[0]->pooled == NULL && sides[1]->pooled == NULL) return;
+    size_t unlisted = 0;
+    for (size_t side = 0; side < 2; side++)
+        for (size_t i = 0; i < sides[side]->subgroups.count; i++) {
+            const struct evd_text name = sides[side]->subgroups.items[i].name;
+            if (side > 0 && EVD_LIST_FIND(sides[0]->subgroups, name, name) != NULL) continue;
+            const struct evd_text was = subgroup_text(run->last, name), is = subgroup_text(next, name);
+            if (evd_text_equal(was, is)) continue;
+            if (step->details.count + 1 >= MOST_DETAILS) {
+                unlisted++;
+                continue;
+            }
+            const struct evd_text sentence = evd_text_print(
+                run->arena, "The subgroup “" EVD_TEXT_FMT "” was " EVD_TEXT_FMT ", and is now " EVD_TEXT_FMT ".",
+                EVD_TEXT_ARG(name), EVD_TEXT_ARG(was), EVD_TEXT_ARG(is));
+            EVD_LIST_PUT(run->arena, step->details, NULL, &sentence);
+        }
+    if (unlisted == 0 || step->details.count == MOST_DETAILS) return;
+    const struct evd_text rest = evd_text_print(run->arena, "Further subgroups that changed: %zu.", unlisted);
+    EVD_LIST_PUT(run->arena, step->details, NULL, &rest);
+}
+
 static void add_step(struct run *run, enum evd_change_step_kind kind, struct stop next) {
     static const char *const titles[] = {[EVD_CHANGE_SOFTWARE] = "The same data, with the current software",
                                          [EVD_CHANGE_DROPPED] = "Without the studies that left",
@@ -199,6 +234,7 @@ static void add_step(struct run *run, enum evd_change_step_kind kind, struct sto
     /* Other data change every statistic, which needs no explanation. */
     if (kind == EVD_CHANGE_DEFINITION || !moves_result)
         step.details = evd_reported_statistics_compare(run->last.statistics, next.statistics, run->arena);
+    if (moves_result) add_moved_subgroups(run, &step, next);
     if (moves_result || step.details.count > 0 ||
         (kind == EVD_CHANGE_DEFINITION && (changes_sides(run, next) || changes_restriction(run, next)))) {
         run->formats->steps[run->change.steps.count] = next.format;

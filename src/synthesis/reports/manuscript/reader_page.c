@@ -74,9 +74,11 @@ static void present_read(struct evd_call *call, const struct evd_export_stream *
 /* Reads the file of GetVersionContent, and replaces it with the page. */
 static void version_read(struct evd_call *call, const struct evd_export_stream *stream) {
     const struct evd_project *project = NULL;
+    const struct evd_flow_report *version = NULL;
     struct evd_version_content content = {0};
     evd_call_arena(call)->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
     EVD_WANT(call, PROJECT, call->ids.project, &project);
+    EVD_WANT(call, FLOW_REPORT, call->ids.version, &version);
     evd_source_version_content.read(call, stream);
     struct evd_whole_file *file = call->state;
     if (file->outcome.code != EVD_OK) return;
@@ -85,6 +87,7 @@ static void version_read(struct evd_call *call, const struct evd_export_stream *
         file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
         return;
     }
+    content.name = version->name; /* it may have been renamed */
     struct evd_reader_page page = {.content = &content, .title = project->name};
     file->outcome = evd_later_marks_read(call, &content, &page);
     if (file->outcome.code == EVD_OK) file->outcome = write_page(call, page, &file->content);

@@ -35,7 +35,7 @@ struct evd_fixing_versions evd_protocol_read_versions(struct evd_protocol_readin
     for (struct evd_batch batch = evd_batch_of(EVD_INDEX_flow_reports); evd_batch_next(call, &batch);)
         for (size_t i = 0; i < batch.count; i++, read_count++) {
             const struct evd_flow_report *version = batch.records[i];
-            if (version->flow == NULL || version->base.stamp > reading->cut) continue;
+            if (version->flow == NULL || evd_version_saved_stamp(version) > reading->cut) continue;
             const evd_stamp stamp = fixed_at(version, first_update(updates, version->base.id, reading->cut), project);
             if (stamp == 0) continue;
             *EVD_ARRAY_APPEND(reading->kept, found.items, found.count) =

@@ -44,7 +44,10 @@ export function SaveVersionPage() {
           erasing a person does not change a version.
         </p>
         <Form submit="Save this version" onSubmit={save}>
-          <Field label="Name" hint="Such as “First submission”. A version cannot be changed, renamed or deleted.">
+          <Field
+            label="Name"
+            hint="Such as “First submission”. Later you can change only its name, and cannot delete it."
+          >
             <input name="name" required />
           </Field>
           <details open={!!asOf || undefined}>

@@ -4,11 +4,12 @@ import { ReaderPageDownload } from '../../components/exports/reader-page-downloa
 import { FlowDiagram } from '../../components/prisma/flow-diagram';
 import { FlowDownloads } from '../../components/prisma/flow-downloads';
 import { Card, Loaded, Note, Page } from '../../ui/layout';
+import { RenameForm } from '../../ui/rename-form';
 import { SavedManuscript } from './saved-manuscript';
 import { RECOMPUTED, versionFacts } from './wording';
 
 export function VersionPage({ id }: { id: string }) {
-  const { link } = useProject();
+  const { api, link, hasRole, archived } = useProject();
   const version = useGet('/versions/{version}', { version: id });
   const project = useGet('', {});
   const report = useGet('/prisma', {}, { report: id, diagram: true });
@@ -42,6 +43,17 @@ export function VersionPage({ id }: { id: string }) {
                 <summary>A page for readers</summary>
                 <ReaderPageDownload title={project.value?.name ?? ''} version={{ id, name }} />
               </details>
+              {hasRole('admin') && !archived && (
+                <details>
+                  <summary>Rename</summary>
+                  <RenameForm
+                    key={id}
+                    label="Name of the version"
+                    name={name}
+                    onRename={(request) => api.post('/versions/{version}/name', { version: id }, request)}
+                  />
+                </details>
+              )}
             </Card>
             {!recomputed && <SavedManuscript key={id} version={id} name={name} />}
           </>
