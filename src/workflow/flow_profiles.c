@@ -1,6 +1,7 @@
 #include "evidenced/workflow/flow_profiles.h"
 
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/workflow/review.h"
 #include "evidenced/workflow/screening_history.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -38,11 +39,7 @@ struct evd_outcome evd_flow_rules_read(struct evd_call *call, evd_stamp stamp, s
         return refusal;
     }
     for (struct evd_flow_profile *profile = rules->profiles; profile < rules->profiles + rules->count; profile++) {
-        int64_t newest = profile->head->published_seq;
-        profile->versions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_profile_version *, (size_t)newest);
-        for (int64_t age = 0; age < newest; age++)
-            EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(profile->head, newest - age),
-                     &profile->versions[age]);
+        profile->versions = evd_profile_versions_want(call, profile->head);
         evd_reader_fetch(call);
     }
     return evd_ok();

@@ -83,6 +83,15 @@ struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct ev
     return others.count + view.own.count == 0 ? NULL : evd_arena_copy(evd_call_arena(call), &view, sizeof view);
 }
 
+const struct evd_profile_version **evd_profile_versions_want(struct evd_call *call, const struct evd_profile *profile) {
+    const int64_t newest = profile->published_seq;
+    const struct evd_profile_version **versions =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_profile_version *, (size_t)newest);
+    for (int64_t age = 0; age < newest; age++)
+        EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(profile, newest - age), &versions[age]);
+    return versions;
+}
+
 const struct evd_profile **evd_screening_profiles_want(struct evd_call *call, const struct evd_study *study) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     const struct evd_profile **profiles =
@@ -107,6 +116,10 @@ struct evd_screening_entry_view *evd_screening_entries_of(struct evd_call *call,
         struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profiles[i], evd_call_arena(call));
         views[i].updating = !evd_screening_is_current(entry, profiles[i]);
         views[i].vote_count = (int64_t)outcome->inputs.count;
+        struct evd_profile_summary current = *entry;
+        current.outcome = outcome;
+        views[i].has_enough_votes =
+            evd_screening_has_planned_votes(&current, profiles[i]) || !evd_uuid_is_nil(outcome->adjudication);
         if (evd_screening_is_visible(call->membership, study, entry->profile, outcome)) views[i].outcome = outcome;
         views[i].is_hidden = evd_view_could_ask(call) && evd_screening_blinds(call->membership, study, entry->profile);
     }

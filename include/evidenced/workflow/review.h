@@ -46,6 +46,9 @@ const struct evd_record *evd_study_record_for(struct evd_call *call, const struc
 struct evd_presence_view *evd_presence_of(struct evd_call *call, const struct evd_workflow *workflow,
                                           const struct evd_study *study);
 
+/** For a read hook: request all published versions of a profile, newest first. The next fetch fills the array. */
+const struct evd_profile_version **evd_profile_versions_want(struct evd_call *call, const struct evd_profile *profile);
+
 /** For a read hook: request the profiles in the study's summary, in its order. The next fetch fills the array. */
 const struct evd_profile **evd_screening_profiles_want(struct evd_call *call, const struct evd_study *study);
 

@@ -227,6 +227,9 @@ types:
       voteCount: "The votes that count."
       own: "The caller's vote."
       outcome: "For administrators and reconcilers."
+      enoughVotes: "It has the planned votes, or was adjudicated. A tie-break is not counted, because the need for one would reveal the votes."
+      exclusionReason: "With `details` and an Excluded `outcome`, the reason that PRISMA counts: the adjudicator's, or else the votes' reason that comes first on the list."
+      reasonsDiffer: "Beside `exclusionReason`: the votes give several reasons."
   screening_view:
     description: "The screening of a study under one profile."
     members:

@@ -16,6 +16,7 @@
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/origin.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/listing.h"
@@ -35,6 +36,7 @@ struct definitions {
     const struct evd_workflow *blinding;    /* see evd_blinding_read */
     const struct evd_tags *tags;            /* not NULL: details are wanted, and `blinding` is the workflow */
     enum evd_gold_state *gold_states;       /* with details, by stage; none where the caller sees no gold */
+    const struct evd_uuid_map *criteria;    /* with details, see criteria_want */
 };
 
 static bool wants_details(const struct evd_call *call) {
@@ -47,6 +49,42 @@ static struct definitions definitions_want(struct evd_call *call, const struct e
     for (size_t i = 0; i < summary->forms.count; i++)
         EVD_WANT(call, FORM, summary->forms.items[i].form, &forms[i]);
     return (struct definitions){.forms = forms, .profiles = evd_screening_profiles_want(call, study)};
+}
+
+static bool is_excluded(const struct evd_screening_outcome *outcome) {
+    return outcome != NULL && outcome->final.value == EVD_SCREENING_EXCLUDED;
+}
+
+/* By its id, all versions of each profile under which the caller sees an exclusion. They word the reasons. */
+static void criteria_want(struct evd_call *call, const struct evd_study *const *studies, size_t count,
+                          struct definitions *definitions) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_uuid_map *criteria = EVD_NEW(arena, struct evd_uuid_map);
+    evd_uuid_map_init(criteria, arena, 4);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_screening_entry_view *entries =
+            evd_screening_entries_of(call, studies[i], definitions[i].profiles);
+        definitions[i].criteria = criteria;
+        for (size_t at = 0; at < evd_summary_of(studies[i])->profiles.count; at++)
+            if (is_excluded(entries[at].outcome) && evd_uuid_map_get(criteria, entries[at].profile) == NULL)
+                evd_uuid_map_put(criteria, entries[at].profile,
+                                 evd_profile_versions_want(call, definitions[i].profiles[at]));
+    }
+}
+
+static void show_reasons(const struct evd_study *study, struct definitions definitions, struct evd_study_view *view) {
+    for (size_t i = 0; i < view->screening.count; i++) {
+        struct evd_screening_entry_view *entry = &view->screening.items[i];
+        if (!is_excluded(entry->outcome)) continue;
+        const struct evd_profile_version *const *versions = evd_uuid_map_get(definitions.criteria, entry->profile);
+        assert(versions != NULL); /* criteria_want saw the same outcome */
+        const struct evd_text reason = evd_study_exclusion_reason(study, definitions.profiles[i], versions);
+        if (reason.size_bytes == 0) continue;
+        entry->reason = reason;
+        entry->reasons_differ =
+            evd_screening_reasons_differ(&study->summary->profiles.items[i], definitions.profiles[i]);
+    }
 }
 
 static void gold_states_read(struct evd_call *call, const struct evd_workflow *workflow,
@@ -222,6 +260,7 @@ static struct evd_study_view view_of(struct evd_call *call, const struct evd_stu
     view.presence = evd_presence_of(call, definitions.blinding, study);
     view.screening.items = evd_screening_entries_of(call, study, definitions.profiles);
     view.screening.count = study->summary->profiles.count;
+    if (definitions.criteria != NULL) show_reasons(study, definitions, &view);
     show_forms(call, study, definitions, &view);
     return view;
 }
@@ -244,6 +283,7 @@ static void shown_read(struct evd_call *call, evd_uuid study, bool with_details,
     if (!with_details) return;
     state->definitions.tags = evd_tags_read(call, &state->study, 1);
     gold_states_read(call, state->definitions.blinding, &state->study, 1, &state->definitions);
+    criteria_want(call, &state->study, 1, &state->definitions);
 }
 
 const struct evd_shown_study *evd_shown_study_read(struct evd_call *call, evd_uuid study) {
@@ -328,6 +368,7 @@ static void list_read(struct evd_call *call) {
         state->definitions[i].tags = tags == NULL ? NULL : &tags[i];
     }
     if (wants_details(call)) gold_states_read(call, workflow, studies, state->page.count, state->definitions);
+    if (wants_details(call)) criteria_want(call, studies, state->page.count, state->definitions);
     if (filtered) state->rules = evd_workflow_stage(workflow, call->page.stage);
     if (state->rules == NULL) return;
     state->drafts = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_session_draft *, state->page.count);

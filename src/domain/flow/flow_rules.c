@@ -55,12 +55,6 @@ static struct evd_screening_stop stop_of(const struct evd_flow_rules *rules, con
     return evd_screening_sequence_follow(&order, rules->workflow, &facts, &results, arena);
 }
 
-static struct evd_text exclusion_reason(const struct evd_flow_profile *profile, const struct evd_study *study) {
-    if (evd_study_is_as_imported(study)) return study->origin->reason;
-    return evd_screening_reason_label(evd_screening_find(study, profile->head->base.id), profile->head,
-                                      profile->versions);
-}
-
 static struct evd_flow_result follow(const struct evd_flow_rules *rules, const struct evd_study *study,
                                      struct evd_arena *arena) {
     if (rules->count == 0) return (struct evd_flow_result){.key = EVD_FLOW_UNSCREENED};
@@ -72,7 +66,8 @@ static struct evd_flow_result follow(const struct evd_flow_rules *rules, const s
     if (stop.position == EVD_POSITION_WAITING) result.key = is_full_text ? EVD_FLOW_UNASSESSED : EVD_FLOW_UNSCREENED;
     if (stop.position == EVD_POSITION_EXCLUDED) result.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_SCREENED_OUT;
     if (stop.position == EVD_POSITION_EXCLUDED && stop.is_by_votes)
-        result.reason = exclusion_reason(&rules->profiles[stop.step], study);
+        result.reason =
+            evd_study_exclusion_reason(study, rules->profiles[stop.step].head, rules->profiles[stop.step].versions);
     if (stop.position == EVD_POSITION_SET_ASIDE) /* at a later step, the record already counts as screened */
         result = (struct evd_flow_result){.key = is_full_text ? EVD_FLOW_EXCLUDED : EVD_FLOW_AUTOMATION,
                                           .reason = EVD_TEXT(EVD_SET_ASIDE_LABEL),

@@ -1,5 +1,6 @@
 #include "evidenced/domain/studies/origin.h"
 
+#include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/summary.h"
 
 /* An overrule counts only if it reverses the file, so that a past state, which has no history, gives the same. */
@@ -17,4 +18,10 @@ bool evd_study_is_as_imported(const struct evd_study *study) {
 
 bool evd_study_has_only_name(const struct evd_study *study) {
     return study->origin != NULL && evd_text_equal(study->title, study->origin->label);
+}
+
+struct evd_text evd_study_exclusion_reason(const struct evd_study *study, const struct evd_profile *profile,
+                                           const struct evd_profile_version *const *versions) {
+    if (evd_study_is_as_imported(study)) return study->origin->reason;
+    return evd_screening_reason_label(evd_screening_find(study, profile->base.id), profile, versions);
 }

@@ -20,6 +20,14 @@ export function votesText(study: Study, stage: Stage): string | undefined {
   return screening?.own ? `${votes} Yours: ${choiceOf(screening.own)}.` : votes;
 }
 
+/** Which reason counts, if the reviewers gave several. */
+export function reasonChoiceText(study: Study, stage: Stage): string | undefined {
+  const { reasonsDiffer, outcome } = screeningIn(study, stage) ?? {};
+  if (!reasonsDiffer) return undefined;
+  const why = outcome?.adjudicationId ? '' : ', which comes first on the list';
+  return `The reviewers’ reasons differ. PRISMA takes this one${why}.`;
+}
+
 export function formsText(study: Study, stage: Stage, hasImportedAnswers: boolean): string | undefined {
   const form = study.forms.find(({ formId }) => formId === stage.formId);
   if (!stage.formId || !(isIn(study, stage) || form)) return undefined;
@@ -35,12 +43,14 @@ type StageLink = { page: string; label: string; isRare?: boolean };
 /** The ways into the study's work in this stage. `page` is followed by the stage and the study. */
 export function stageLinks(study: Study, stage: Stage, hasRole: Project['hasRole']): StageLink[] {
   if (!isIn(study, stage)) return [];
-  const { outcome, own } = screeningIn(study, stage) ?? {};
+  const { outcome, own, enoughVotes } = screeningIn(study, stage) ?? {};
   const isDecided = (result?: string) => result === 'Included' || result === 'Excluded';
   const isResolved =
     outcome?.adjudicationId !== undefined && outcome.inputs.length > 0 && !isDecided(outcome.candidateResult);
   const reviews = hasRole('reviewer');
-  const isOpen = !isDecided(outcome?.finalResult);
+  // Without the outcome, a tie-break is not offered here. The queue brings it.
+  const lacksVotes = outcome ? outcome.inputs.length < outcome.needed : !enoughVotes;
+  const isOpen = lacksVotes && stage.status !== 'Completed';
   const links: [page: string, label: string, isOffered: unknown, isRare?: boolean][] = [
     ['screen', own ? 'Change my vote' : 'Vote', stage.profileId && reviews && (own || isOpen), Boolean(own)],
     ['adjudicate', 'Overrule', hasRole('admin') && !isResolved && isDecided(outcome?.finalResult), true],

@@ -5,7 +5,7 @@ import { useHasImportedAnswers } from '../../components/study/imported-answers';
 import { isIn, screeningIn, statusIn } from '../../components/study/status';
 import { Icon } from '../../ui/icon';
 import { MoreMenu } from '../../ui/more-menu';
-import { decisionText, formsText, stageLinks, votesText } from './stage-state';
+import { decisionText, formsText, reasonChoiceText, stageLinks, votesText } from './stage-state';
 
 const SIGNS = { good: 'check', bad: 'cross', warn: 'question', info: 'clock' } as const;
 
@@ -14,7 +14,7 @@ export function StageStep({ stage, study }: { stage: Stage; study: Study }) {
   const { link, hasRole } = useProject();
   const { label, tone } = statusIn(study, stage);
   const hasImportedAnswers = useHasImportedAnswers(study, stage.formId);
-  const outcome = screeningIn(study, stage)?.outcome;
+  const { outcome, exclusionReason } = screeningIn(study, stage) ?? {};
   const isAdjudicated = Boolean(outcome?.adjudicationId && outcome.inputs.length > 0);
   const ids = { study: study.id, profile: stage.profileId! };
   const adjudication = useGet('/studies/{study}/profiles/{profile}', ids, undefined, { enabled: isAdjudicated }).value
@@ -32,6 +32,11 @@ export function StageStep({ stage, study }: { stage: Stage; study: Study }) {
       <b>
         {tone && <Icon name={SIGNS[tone]} />} {label}
       </b>
+      {exclusionReason && (
+        <small>
+          Reason: <bdi>{exclusionReason}</bdi>. {reasonChoiceText(study, stage)}
+        </small>
+      )}
       <small>
         {work} {work && !isIn(study, stage) && 'This work is kept, and counts again if the study returns.'}
       </small>

@@ -5,7 +5,7 @@ import { Highlighted } from '../../ui/highlighted';
 import { Badge } from '../../ui/layout';
 import type { Stage, Study } from '../../components/study/filters';
 import { excerptOf, hitMatcher } from '../../components/study/hits';
-import { furthestStage, OUTSIDE } from '../../components/study/status';
+import { furthestStage, OUTSIDE, screeningIn } from '../../components/study/status';
 import { StatusBadge } from '../../components/study/status-badge';
 import { NewBadge } from '../../components/versions/new-badge';
 
@@ -15,6 +15,7 @@ type Props = { study: Study; index: number; stage?: Stage; measure: Ref<HTMLTabl
 export function StudyRow({ study, index, stage, measure }: Props) {
   const { stages, link } = useProject();
   const shown = stage ?? furthestStage(study, stages);
+  const reason = shown && screeningIn(study, shown)?.exclusionReason;
   const matcher = hitMatcher(study);
   const excerpt = excerptOf(study);
   return (
@@ -54,6 +55,11 @@ export function StudyRow({ study, index, stage, measure }: Props) {
       <td>
         {study.removed && <Badge tone="bad">Removed</Badge>}
         {shown && <StatusBadge study={study} stage={shown} />}
+        {reason && (
+          <small class="one-line" title={reason} dir="auto">
+            {reason}
+          </small>
+        )}
         {shown && !stage && <small class="one-line">{shown.name}</small>}
         {study.stages?.some(({ position }) => position === 'linked') && (
           <small class="clamped">{OUTSIDE['linked']}</small>
