@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
+import { until } from '../http/locks/cluster.js';
 import { itemsWith } from '../http/support/manuscript.js';
 import {
   audit,
@@ -173,6 +174,14 @@ test('the example shows a passage after four clicks, and its overview leads to a
     );
     await picture(page, 'overview', 768, 1366);
     await showPassage(page);
+    const frame = page.getByRole('group', { name: 'The quoted passage' });
+    await until('the quoted line is whole', () => frame.evaluate((each) => each.scrollWidth <= each.clientWidth));
+    const fillOf = (light: string) =>
+      page
+        .locator(`circle.light.${light}`)
+        .first()
+        .evaluate((each) => getComputedStyle(each).fill);
+    assert.deepEqual([await fillOf('bad'), await fillOf('warn')], ['rgb(150, 43, 36)', 'rgb(253, 242, 216)']);
     await picture(page, 'example', 768, 1366);
     await openPaper(page);
     await click(page, 'Back to the plot');

@@ -64,7 +64,7 @@ story('text that was only on the screen is kept for her', async () => {
   const review = await Review.ready(daemon, 1);
   const ada = await review.member('admin');
   const page = await openWithClock(ada, `/projects/${review.project}/steps`);
-  await page.locator('main [data-guarded] input').last().fill('1234');
+  await page.locator('main form input').last().fill('1234');
   await setRoles(review, ada, []);
   await page.clock.fastForward(POLL_MS);
   await sees(page, REMOVED);

@@ -47,7 +47,8 @@ story(
     await body(admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
     await bens.goto(`${daemon.api}/app/#/projects/${review.project}/extract/${review.stage}/${review.studies[0]}`);
     await bens.getByRole('textbox', { name: 'Participants' }).fill('41');
-    await sees(bens, 'Draft saved');
+    await sees(bens, 'Kept for a change request');
+    await sees(bens, 'what you type does not count');
     await click(bens, 'Complete');
     await click(bens, 'Request a change');
     await sees(bens, 'Participants: 41');

@@ -121,7 +121,6 @@ export function Form({ submit, onSubmit, onInput, inline, danger, keepsInput, pi
   const { busy, error, run } = useAction();
   return (
     <form
-      data-guarded
       data-unguarded={keepsInput || undefined}
       onInput={onInput}
       onSubmit={(event) => {

@@ -36,7 +36,6 @@ export function Dialog({ title, role, isUnsaved, onClose, children }: Props) {
       onClose={(event) => onClose(event.currentTarget.returnValue)}
       onCancel={cancel}
       onKeyDown={onKeyDown}
-      data-guarded
       data-unsaved={isUnsaved || undefined}
     >
       <div class="stack">

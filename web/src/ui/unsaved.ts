@@ -1,7 +1,8 @@
-// Which input would be lost if a dialog or a page were left. The markup says where that can happen:
-//   data-guarded    text that is typed inside it exists only on the screen; every Dialog and Form has it
-//   data-unguarded  overrides that, where the input is stored as it is typed or is not worth a question
-//   data-unsaved    it holds unsaved work other than text, such as a corrected grid
+// Which input would be lost if a dialog or a page were left. Text that was typed into any field counts, until
+// `markSaved` or until the field is emptied. The markup names the exceptions:
+//   data-unguarded  the text in it is stored as it is typed, is not worth a question, or is covered by its
+//                   `data-unsaved`. A dialog that opens inside it is guarded again
+//   data-unsaved    it holds unsaved work that its owner keeps track of, such as a corrected grid
 type TextField = HTMLInputElement | HTMLTextAreaElement;
 
 const TEXT_FIELD = 'textarea, input:not([type=checkbox], [type=radio], [type=file], [type=search], [type=password])';
@@ -11,9 +12,11 @@ addEventListener('input', ({ target }) => target && typedInto.add(target), true)
 
 const fieldsOf = (scope: Element) => [...scope.querySelectorAll<TextField>(TEXT_FIELD)];
 
+const isGuarded = (field: TextField) => !field.closest('[data-unguarded], dialog')?.hasAttribute('data-unguarded');
+
 /** A field is disabled while its form is being sent, and the outbox then has its text. */
 const isUnsaved = (field: TextField): boolean =>
-  typedInto.has(field) && field.value.trim() !== '' && field.matches('[data-guarded] :enabled:not([data-unguarded] *)');
+  typedInto.has(field) && field.value.trim() !== '' && field.matches(':enabled') && isGuarded(field);
 
 export const hasUnsavedInput = (scope: Element = document.body): boolean =>
   scope.matches('[data-unsaved]') || scope.querySelector('[data-unsaved]') !== null || fieldsOf(scope).some(isUnsaved);

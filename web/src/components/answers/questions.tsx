@@ -130,6 +130,7 @@ export function Questions({ form, error, disabled, readOnly, hasToolbar, compari
     <fieldset
       ref={root}
       class={readOnly ? 'questions' : 'card questions'}
+      data-unguarded
       disabled={disabled}
       // The bar shrinks without a cell, which can move a pressed control from under the pointer. That waits for the click.
       onFocusCapture={({ target }) => (target as Element).matches(PRESSED_CONTROL) || leaveCellFor(target)}

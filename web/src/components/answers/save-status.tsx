@@ -19,11 +19,14 @@ type Props = {
   state: Pick<DraftState, 'status' | 'unsent'>;
   /** What to show when nothing was typed since the last Save. */
   idle?: string;
+  /** The stage is completed, so a saved draft cannot be handed in. */
+  isFrozen?: boolean;
 };
 
-export function SaveStatus({ state: { status, unsent }, idle }: Props) {
+export function SaveStatus({ state: { status, unsent }, idle, isFrozen }: Props) {
   if (unsent > 0 && isWorkAtRisk()) return <Badge tone="bad">Not saved yet. {KEEP_TAB_OPEN}</Badge>;
   if (status === 'idle') return <Badge tone={idle ? 'good' : undefined}>{idle ?? 'No changes'}</Badge>;
+  if (status === 'saved' && isFrozen) return <Badge tone="warn">Kept for a change request</Badge>;
   const [text, tone] = STATUS[status];
   return <Badge tone={tone}>{text}</Badge>;
 }

@@ -47,7 +47,7 @@ export function ChangeRequestItem({ stage, request }: Props) {
         <small>If the votes then differ, or one is missing, the study is undecided until you reopen the stage.</small>
       )}
       {mayDecide ? (
-        <div class="row inline tight" data-guarded>
+        <div class="row inline tight">
           <Field label="Your reply (optional)">
             <input value={comment} onInput={(event) => setComment(event.currentTarget.value)} />
           </Field>

@@ -66,7 +66,6 @@ export function Composer({ study, stage, place, purpose, onPurpose }: Props) {
   return (
     <form
       class="composer"
-      data-guarded
       onSubmit={(event) => {
         event.preventDefault();
         void run(send);

@@ -21,7 +21,7 @@ export function ReaderPageDownload({ title, version, asOf }: Props) {
         plot, numbers and quotes. Read it before you publish it.
       </p>
       <Field label="Authors (optional)" hint="The page names nobody unless you do.">
-        <input value={typed} onInput={(event) => setTyped(event.currentTarget.value)} />
+        <input value={typed} data-unguarded onInput={(event) => setTyped(event.currentTarget.value)} />
       </Field>
       <div class="row">
         <Download name={savedName([title, version?.name, 'Reader’s page'], 'html')} load={load}>

@@ -44,7 +44,7 @@ export function ReadingPanel({ form, pdf, find, disabled }: Props) {
     </button>
   );
   return (
-    <div class="figure-panel" role="group" aria-label="Read a figure">
+    <div class="figure-panel" role="group" aria-label="Read a figure" data-unguarded>
       <ReadingFields reading={reading} act={act} />
       <div class="figure-step">
         <div class="figure-prompt">

@@ -17,7 +17,12 @@ export function FlowScope() {
   return (
     <div class="row">
       <Field label="As of an earlier day" hint="The end of that day, in UTC.">
-        <input type="date" value={asOf ?? ''} onChange={(event) => change({ asOf: event.currentTarget.value })} />
+        <input
+          type="date"
+          data-unguarded
+          value={asOf ?? ''}
+          onChange={(event) => change({ asOf: event.currentTarget.value })}
+        />
       </Field>
       {asOf && !hasEnded(asOf) && <Note>That day has not ended yet, so these are the current numbers.</Note>}
     </div>

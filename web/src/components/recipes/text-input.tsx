@@ -28,6 +28,7 @@ export function TextInput({ label, value, placeholder, list, isNumber, onCommit 
   return (
     <input
       ref={input}
+      data-unguarded
       class={isNumber ? 'row-number' : undefined}
       inputMode={isNumber ? 'numeric' : undefined}
       aria-label={label}

@@ -6,13 +6,23 @@ import { loadPdfBundle } from './load';
 import type { Strip } from './strip';
 import { useReadableFiles } from './use-readable-files';
 
-/** Pixels for each point, so that a table's 7-point type is as large as the console's. A wider strip scrolls. */
+/** Pixels for each point, so that a table's 7-point type is as large as the console's. */
 const ZOOM = 1.9;
+const SMALLEST_LINE_PX = 11;
 const PADDING = 16;
 
+/** Whole lines if their type stays legible. Otherwise the strip scrolls. */
+function zoomIn(frame: HTMLElement, { width, lineHeight }: Strip): number {
+  const fitting = Math.min(ZOOM, frame.clientWidth / width);
+  return fitting * lineHeight >= SMALLEST_LINE_PX ? fitting : ZOOM;
+}
+
 /** Shows as much as possible of the headings to the left of the mark and above it, but always its start. */
-function scrollToMark(frame: HTMLElement, { mark }: Strip) {
-  const [left, top, width, height] = mark.map((points) => points * ZOOM) as Strip['mark'];
+function showMark(image: HTMLImageElement, strip: Strip) {
+  const frame = image.parentElement!;
+  const zoom = zoomIn(frame, strip);
+  image.style.width = `${Math.floor(strip.width * zoom)}px`;
+  const [left, top, width, height] = strip.mark.map((points) => points * zoom) as Strip['mark'];
   frame.scrollTo(
     Math.min(left - PADDING, left + width + 4 * PADDING - frame.clientWidth),
     Math.min(top, top + height + PADDING - frame.clientHeight),
@@ -48,7 +58,7 @@ export function QuoteStrip({ study, quote }: { study: string; quote: Quote }) {
           src={strip.value.url}
           alt={`Page ${quote.page}, around “${quote.text}”`}
           width={Math.round(strip.value.width * ZOOM)}
-          onLoad={({ currentTarget }) => scrollToMark(currentTarget.parentElement!, strip.value!)}
+          onLoad={({ currentTarget }) => showMark(currentTarget, strip.value!)}
         />
       ) : (
         <p>

@@ -22,8 +22,8 @@ function inkedColumns({ data, width }: ImageData): [number, number] {
   return first <= last ? [first, last] : [0, width];
 }
 
-/** `width` and `mark` (left, top, width, height) are in points. */
-export type Strip = { url: string; width: number; mark: [number, number, number, number] };
+/** `width`, `mark` (left, top, width, height) and the height of the mark's first line are in points. */
+export type Strip = { url: string; width: number; lineHeight: number; mark: [number, number, number, number] };
 
 /** Across the page without its margins. `marker` is a CSS colour. */
 export async function stripOf(
@@ -52,6 +52,7 @@ export async function stripOf(
   return {
     url: canvas.toDataURL(),
     width: canvas.width / SCALE,
+    lineHeight: (marks[0]![3] * height) / SCALE,
     mark: mark.map((each) => each / SCALE) as Strip['mark'],
   };
 }

@@ -17,7 +17,7 @@ export function BallotFields({
   const subReasons = entered.subReasons ?? [];
   const details = exclusionReasons.find(({ id }) => id === reason)?.subReasons;
   return (
-    <fieldset class="stack ballot-fields" disabled={isSending} ref={fields} tabIndex={-1}>
+    <fieldset class="stack ballot-fields" data-unguarded disabled={isSending} ref={fields} tabIndex={-1}>
       {exclusionReasons.length > 0 && (
         <fieldset class="stack tight">
           <legend>

@@ -51,7 +51,7 @@ export function AnotherAnswer({ difference, view: { form, differences, checkpoin
   }
 
   return (
-    <div ref={root} class="another-answer" onKeyDown={onKeyDown}>
+    <div ref={root} class="another-answer" data-unguarded onKeyDown={onKeyDown}>
       {hasElements(question) ? (
         <input
           aria-label="Name"

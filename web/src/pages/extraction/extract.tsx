@@ -27,7 +27,14 @@ import { DiscussionButton } from '../../components/discussion/discussion-button'
 import { Workspace } from '../../components/viewer/workspace';
 import { holdClaim } from '../../components/study/claim';
 import { AnswerSource } from './answer-source';
-import { ChangedElsewhere, ConflictCopies, DraftWarnings, UNTIL_SENT, LeftoverAnswers } from './recovery';
+import {
+  ChangedElsewhere,
+  ConflictCopies,
+  DraftWarnings,
+  UNTIL_SENT,
+  LeftoverAnswers,
+  offersRecovery,
+} from './recovery';
 import { tracked } from '../../api/commands';
 import { forgetUnfinished, listedIfCutOff } from '../../api/unfinished';
 import { withPresentNames } from '../../rules/present-names';
@@ -106,6 +113,7 @@ function Editor({ stage, study, opened }: Props & { opened: Awaited<ReturnType<t
   const { draft, source, questions, mainReport } = opened,
     { versionId, changed, sessionState } = draft.state,
     isOlder = Boolean(versionId) && versionId === opened.olderVersionId,
+    isFrozen = stage.status === 'Completed',
     canEdit = draft.state.canEdit && !archived && !mainReport;
   const form = useForm(questions, source);
   const { tree } = form;
@@ -162,6 +170,14 @@ function Editor({ stage, study, opened }: Props & { opened: Awaited<ReturnType<t
             </p>
           </Note>
         )}
+        {isFrozen && canEdit && (
+          <Note tone="warn">
+            <p>
+              This stage is completed, so what you type does not count. To correct an answer, type it here and{' '}
+              <a href={link('changes', stage.id, study)}>request a change</a>.
+            </p>
+          </Note>
+        )}
         {!mainReport && !archived && <LinkOfferNote study={study} />}
         {!versionId && !archived && !mainReport && <ErrorNote error={opened.claimError} />}
         {isOlder && !opened.additions && (
@@ -183,10 +199,14 @@ function Editor({ stage, study, opened }: Props & { opened: Awaited<ReturnType<t
         {canEdit && <TableReader form={form} />}
         <FigureReader form={form} disabled={!canEdit} />
         <DraftWarnings {...shared} />
-        <SubmitError error={action.error} tree={tree} listsLeftovers />
+        {!offersRecovery(draft, action.error) && <SubmitError error={action.error} tree={tree} listsLeftovers />}
         <ChangedElsewhere {...shared} shown={form.lastRead} upgradeTo={isOlder ? opened.formVersion : undefined} />
         <span class="status" role="status">
-          <SaveStatus state={draft.state} idle={opened.owesAdditions ? undefined : savedAs(draft.state)} />{' '}
+          <SaveStatus
+            state={draft.state}
+            isFrozen={isFrozen}
+            idle={opened.owesAdditions ? undefined : savedAs(draft.state)}
+          />{' '}
           {sessionState === 'completed' && (changed > 0 || opened.owesAdditions) && (
             <Badge tone="warn">Not handed in</Badge>
           )}

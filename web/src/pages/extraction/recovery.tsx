@@ -31,6 +31,12 @@ const AnswerList = ({ tree, answers }: { tree: FormTree; answers: Answer[] }) =>
   </ul>
 );
 
+/** Whether a note here has the way out of this refusal. Its usual advice, a reload, brings the same draft back. */
+export function offersRecovery(draft: Draft, error: unknown): boolean {
+  const stale = problemOf(error, 'StaleBase');
+  return Boolean(stale && (stale.answers?.length || draft.state.status === 'stale'));
+}
+
 export function DraftWarnings({ draft, action }: Props) {
   const { status, problem } = draft.state;
   return (
@@ -199,8 +205,9 @@ export function ChangedElsewhere({ draft, tree, action, shown, upgradeTo }: Chan
   if (stale.length > 0) {
     return (
       <Note tone="warn">
-        <div class="grow">
-          In another form you now have:
+        <div class="grow" role="alert">
+          Nothing was handed in, because you have since saved other answers, in another tab or form. Choose which stay,
+          and try again. You saved:
           <AnswerList
             tree={tree}
             answers={stale.map((answer) => ({ ...answer, value: 'no answer', ...answer.current }))}

@@ -115,7 +115,7 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
           </Button>
         )}
       </div>
-      <div class="columns">
+      <div class="columns" data-unguarded>
         <div class="stack">
           <fieldset aria-label="Questions" disabled={isLocked}>
             <Outline

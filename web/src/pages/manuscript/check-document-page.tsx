@@ -98,6 +98,7 @@ export function CheckDocumentPage() {
                 <Field label="Day" hint="The end of that day, in UTC.">
                   <input
                     type="date"
+                    data-unguarded
                     value={day}
                     onChange={(event) => {
                       setDay(event.currentTarget.value);

@@ -48,7 +48,13 @@ export function PassageForm({ submit = 'Save', isUnsaved, isBlocked, onSave, onC
   }
 
   return (
-    <form ref={form} data-unsaved={(isUnsaved && !busy) || undefined} onKeyDown={onKeyDown} onSubmit={onSubmit}>
+    <form
+      ref={form}
+      data-unguarded
+      data-unsaved={(isUnsaved && !busy) || undefined}
+      onKeyDown={onKeyDown}
+      onSubmit={onSubmit}
+    >
       <fieldset class="stack" disabled={busy}>
         {children}
         {!isBlocked && <ErrorNote error={error} />}

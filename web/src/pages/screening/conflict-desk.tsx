@@ -140,7 +140,7 @@ export function ConflictDesk({ stage, study, last, isLastOpen, onResolved, onSki
             )}
             {adjudication?.overruleReason && <Note>Overruled earlier: {adjudication.overruleReason}</Note>}
             {overrules && (
-              <div class="stack tight" data-guarded>
+              <div class="stack tight">
                 <h2>The result is {outcome.finalResult}</h2>
                 <Field label="Why do you overrule it?" hint="This is recorded. The votes are kept.">
                   <textarea rows={2} onInput={(event) => setOverruleReason(event.currentTarget.value)} />

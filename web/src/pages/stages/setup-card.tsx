@@ -33,6 +33,7 @@ export function SetupCard({ editing, progress, submit, effect, isUnsaved, onSubm
   return (
     <form
       class="setup"
+      data-unguarded
       data-unsaved={(isUnsaved && !busy) || undefined}
       onSubmit={(event) => {
         event.preventDefault();

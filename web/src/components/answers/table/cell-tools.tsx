@@ -94,7 +94,7 @@ export function CellTools({ form }: { form: LiveForm }) {
   useLayoutEffect(() => onSelectPassage(redraw), []);
   if (!cell && !attempt?.doubt && !attempt?.problem && !canUndo && !canFill(cursor)) return null;
   return (
-    <div class="cell-tools" role="group" aria-label="Current cell">
+    <div class="cell-tools" role="group" aria-label="Current cell" data-unguarded>
       <FillStatus cursor={cursor} />
       {cell ? <CurrentCell form={form} cell={cell} /> : canFill(cursor) && <FillButton cursor={cursor} />}
     </div>

@@ -31,7 +31,7 @@ export function CountForm({ stored, save, cancel, forms }: EditorProps & { forms
   }
 
   return (
-    <form class="stack" data-guarded onSubmit={submit}>
+    <form class="stack" onSubmit={submit}>
       <fieldset disabled={action.busy}>
         <Card>
           {(forms.length > 1 || !form) && (

@@ -116,7 +116,7 @@ export function Editor(props: Props) {
   }
 
   return (
-    <form class="stack" onSubmit={save}>
+    <form class="stack" data-unguarded onSubmit={save}>
       {suggested && <SuggestedArms sorting={suggested} arms={survey.arms} />}
       <fieldset disabled={action.busy}>
         <Card>

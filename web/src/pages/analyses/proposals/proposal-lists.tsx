@@ -4,6 +4,7 @@ import { useProject } from '../../../api/context';
 import { explainStale } from '../../../api/failure';
 import { useAction, useNavigate } from '../../../ui/hooks';
 import { Card, Empty, ErrorNote } from '../../../ui/layout';
+import { markSaved } from '../../../ui/unsaved';
 import type { Definition } from '../definition';
 import { NewOutcomes } from '../sorting/new-outcomes';
 import type { Sorting } from '../sorting/sorting';
@@ -30,6 +31,7 @@ export function ProposalLists({ survey, stored }: Props) {
 
   async function create(definition: Definition, sorting?: Sorting) {
     const { id } = await api.post('/analyses', {}, { definition, sorting }, { refresh: false }).catch(explainStale);
+    markSaved(document.body);
     navigate(link('analyses', id));
   }
 

@@ -42,7 +42,7 @@ export function ScriptForm({ stored, exportable, save, cancel }: EditorProps & {
   const othersThan = (index: number) => inputs.filter((_, at) => at !== index);
   const addInput = () => setInputs([...inputs, newInput(exportsOf(exportable)[0]!, exportable, inputs, inputs.at(-1))]);
   return (
-    <form class="stack" data-guarded onSubmit={submit}>
+    <form class="stack" onSubmit={submit}>
       <fieldset class="stack" disabled={action.busy}>
         <Card>
           {!stored?.outside && scriptPaths(stored?.script).length === 0 && (

@@ -39,6 +39,7 @@ export function RunCard({ report, reader, onRead }: Props) {
   return (
     <form
       class="setup run-card"
+      data-unguarded
       onSubmit={(event) => {
         event.preventDefault();
         const data = new FormData(event.currentTarget);
