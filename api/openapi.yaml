@@ -24715,7 +24715,8 @@ paths:
       summary: Save a version of the review
       description: |-
         Stores the flow, the included studies, each analysis with its rows and result, the summary of findings and the manuscript.
-        It includes every command acknowledged before this request, and never changes. It is also a frozen PRISMA report.
+        It includes every command acknowledged before this request, and its content never changes. It is also a frozen PRISMA report.
+        No two versions have one name.
 
         This is a long read. A version holds at most 64 MiB besides its uploaded figures. To fit, it leaves out and names
         the manuscript's largest tables.
@@ -24953,6 +24954,85 @@ paths:
         - NotFound
         - StoreUnavailable
         - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/versions/{version}/name:
+    post:
+      operationId: renameVersion
+      tags:
+        - Versions
+      summary: Rename a version
+      description: |-
+        Lists, comparisons and its reader's page use the new name. The saved content and its digest stay as they are.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Version"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RenameRequest"
+            example:
+              name: Second submission
+              baseName: Secnod submission
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f002
+                stamp: "117203451199488009"
+                id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                version: 2
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/SetMemberConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RenameVersion
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
         - OutOfMemory
   /v1/projects/{project}/update:
     get:
@@ -38860,6 +38940,11 @@ components:
         composedNames:
           $ref: "#/components/schemas/ComposedNames"
           description: The parts of its names.
+        number:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The number, such as 1.2, that its name began with until it was renamed. The manuscript keeps it.
     AnalysisArm:
       type: object
       description: "One side's numbers as they are pooled: combined, converted, and divided by any design effect."
@@ -43116,8 +43201,8 @@ components:
             type: string
             maxLength: 20000
             x-max-bytes: 20000
-          description: A sentence for each method or further statistic that it changes. Only for `definition`, and for a step that
-            changes no row or total.
+          description: A sentence for each subgroup that moves under a total. For `definition`, and for a step that changes no row
+            or total, also one for each method or further statistic that it changes.
     ChangeStepKind:
       type: string
       description: What a step changes. Steps come in this order.
@@ -46982,6 +47067,7 @@ components:
         - `subtitleNotCompared`: It matches a study that was stored without a subtitle. If it is another publication, undo this import and give the record a DOI or custom id.
         - `tooManyHolders`: The limit of 2,000 studies that share one identifier is reached.
         - `tooManyTags`: The limits are 500 tags on a study and 500 tag names for one member.
+        - `versionNameTaken`: Another version has this name. Choose a different one.
         - `studyLocked`: A bulk update has locked this study, so it was not changed. Repeat this when the update has finished.
         - `customIdOfAnother`: Another study has this id of your own, and another DOI or PMID.
         - `notSettled`: This import is still running.
@@ -47204,6 +47290,7 @@ components:
         - subtitleNotCompared
         - tooManyHolders
         - tooManyTags
+        - versionNameTaken
         - studyLocked
         - customIdOfAnother
         - notSettled
@@ -63625,6 +63712,19 @@ components:
         hidden:
           type: boolean
           description: Strict blinding hides a colleague's vote from the caller, who could ask to see it.
+        enoughVotes:
+          type: boolean
+          description: It has the planned votes, or was adjudicated. A tie-break is not counted, because the need for one would
+            reveal the votes.
+        exclusionReason:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: "With `details` and an Excluded `outcome`, the reason that PRISMA counts: the adjudicator's, or else the
+            votes' reason that comes first on the list."
+        reasonsDiffer:
+          type: boolean
+          description: "Beside `exclusionReason`: the votes give several reasons."
     ScreeningOrder:
       type: string
       description: "`random`, or `priority`: the likely inclusions first."

@@ -74,6 +74,7 @@ export const AUDIT_LABELS: Record<string, string | null> = {
   RecordExternalStep: 'Entered a step done elsewhere',
   SetImportSource: 'Changed an import’s source',
   SaveVersion: 'Saved a version',
+  RenameVersion: 'Renamed a version',
   StartUpdate: 'Started an update',
   StopUpdate: 'Stopped an update',
   SetProtocol: 'Changed the protocol',
