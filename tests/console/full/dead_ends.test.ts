@@ -1,5 +1,6 @@
 // Places where the console lost typed text, said something untrue, or led nowhere.
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { Published } from '../../http/support/versions.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
@@ -128,13 +129,14 @@ story('a restored copy that a later Save has overtaken is completed after a choi
   const ada = await review.member('reviewer');
   const first = await body(ada.post(`${review.session()}/save`, review.body({ randomised: false, participants: 40 })));
   const baseRevision = first.answers.find(({ question }: { question: string }) => question === 'participants').revision;
-  const save = (value: number) =>
-    ada.post(
-      `${review.session()}/save`,
-      review.body({}, { baseVersion: first.versionId, answers: [{ question: 'participants', value, baseRevision }] }),
-    );
-  await body(save(41));
-  assert.equal((await save(42)).json.outcome, 'StaleBase');
+  const participants = (value: number) => [{ question: 'participants', value, baseRevision }];
+  const from = { stage: review.stage, formVersion: 1, baseVersion: first.versionId };
+  await body(ada.post(`${review.session()}/save`, { ...from, draft: null, answers: participants(41) }));
+  const late = await ada.ask('PUT', `${review.session()}/draft`, {
+    body: { ...from, holder: randomUUID(), writeSeq: 1, content: { answers: participants(42) } },
+    headers: { 'If-Match': `"${first.draftEtag}"` },
+  });
+  assert.ok(late.json.copyId, late.text);
 
   const page = await open(ada, `/projects/${review.project}/extract/${review.stage}/${review.studies[0]}`);
   await click(page, 'Restore');

@@ -112,6 +112,7 @@ export const POST_LABELS = {
   '/update': 'Start an update',
   '/update/stop': 'Stop the update',
   '/versions': 'Save a version',
+  '/versions/{version}/name': 'Rename a version',
 };
 
 export const DELETE_LABELS = {

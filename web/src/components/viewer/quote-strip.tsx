@@ -21,7 +21,13 @@ function zoomIn(frame: HTMLElement, { width, lineHeight }: Strip): number {
 function showMark(image: HTMLImageElement, strip: Strip) {
   const frame = image.parentElement!;
   const zoom = zoomIn(frame, strip);
-  image.style.width = `${Math.floor(strip.width * zoom)}px`;
+  const least = zoom < ZOOM ? SMALLEST_LINE_PX / strip.lineHeight : ZOOM;
+  // A fitted strip follows its frame when the window is resized.
+  Object.assign(image.style, {
+    width: '100%',
+    minWidth: `${Math.floor(strip.width * least)}px`,
+    maxWidth: `${Math.floor(strip.width * ZOOM)}px`,
+  });
   const [left, top, width, height] = strip.mark.map((points) => points * zoom) as Strip['mark'];
   frame.scrollTo(
     Math.min(left - PADDING, left + width + 4 * PADDING - frame.clientWidth),
