@@ -79,6 +79,9 @@ static const struct evd_command *const long_reads[] = {&evd_command_get_flow, &e
                                                        &evd_command_list_link_suggestions, &evd_command_get_readiness};
 
 START_TEST(held_long_reads_delay_no_save_no_role_change_and_no_other_project) {
+    char bodies[WORKERS][32];
+    for (unsigned i = 0; i < WORKERS; i++)
+        (void)snprintf(bodies[i], sizeof bodies[i], "{\"name\":\"Report %u\"}", i);
     for (size_t kind = 0; kind < EVD_COUNT_OF(long_reads); kind++) {
         struct asked *reads[WORKERS];
         house_open(&house, WORKERS);
@@ -89,7 +92,7 @@ START_TEST(held_long_reads_delay_no_save_no_role_change_and_no_other_project) {
         gate.is_closed = true;
         for (unsigned i = 0; i < WORKERS; i++) {
             reads[i] = asked_new(&house, long_reads[kind], ids, house.admin, command_id(100 + i),
-                                 long_reads[kind]->request == NULL ? NULL : "{\"name\":\"Report\"}");
+                                 long_reads[kind]->request == NULL ? NULL : bodies[i]);
             asked_go(reads[i]);
         }
         await_one_held();

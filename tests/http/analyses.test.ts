@@ -226,13 +226,13 @@ test('prisma.csv counts the pooled studies, and has no 0 for a number that nobod
     { admin, path } = review;
   const numbers = async (query = '') =>
     (await admin.get(`${path}/prisma.csv${query}`)).text.match(/(?<=^total_\w+_ma,.*,)\w+$/gm)?.join();
-  const freeze = async () => `?report=${(await body(admin.post(`${path}/prisma/reports`, { name: 'Submitted' }))).id}`;
-  const early = await freeze(),
+  const freeze = async (name: string) => `?report=${(await body(admin.post(`${path}/prisma/reports`, { name }))).id}`;
+  const early = await freeze('Early'),
     asOf = `?asOf=${(await archive(review)).manifest.cut.asOf}`;
   assert.equal(await numbers(), 'NA,NA');
   const id = await confirm(review);
   assert.deepEqual([await numbers(), await numbers(early), await numbers(asOf)], ['2,2', 'NA,NA', 'NA,NA']);
-  const late = await freeze();
+  const late = await freeze('Late');
   await body(admin.post(`${path}/analyses/${id}/delete`, { baseVersion: 1 }));
   await body(admin.post(`${path}/prisma/steps`, { kind: 'metaAnalysisStudies', count: 2 }));
   assert.deepEqual([await numbers(), await numbers(late)], ['2,NA', '2,2']);
