@@ -223,7 +223,7 @@ static void run_reports(struct run *run) {
     step(run, &evd_command_get_flow_svg, 0, 8, NULL); /* these three reuse the count */
     step(run, &evd_command_get_flow_csv, 0, 8, NULL);
     step(run, &evd_command_list_flow_studies, 0, 8, NULL);
-    step(run, &evd_command_freeze_flow, 0, 31, json_of("{'name':'R'}"));
+    step(run, &evd_command_freeze_flow, 0, 32, json_of("{'name':'R'}"));
     step(run, &evd_command_list_flow_reports, 0, 2, NULL);
     step(run, &evd_command_get_profile_agreement, 0, 15, NULL);
     step(run, &evd_command_get_form_agreement, 0, 15, NULL);

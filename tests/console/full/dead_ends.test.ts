@@ -196,7 +196,7 @@ story('at 1280 pixels, the filters keep their words and the votes fit beside a P
   await body(lead.post(`${review.path}/studies/${review.studies[0]}/tags`, { name: 'ask the authors for data' }));
   await page.goto(`${daemon.api}/app/#${at}/studies?stage=${abstracts.stage}`);
   await page.reload();
-  for (const name of ['Source', 'Tag', 'Import', 'My vote']) await page.getByRole('combobox', { name }).waitFor();
+  for (const name of [/^Source/, /^Tag/, /^Import/, /^My vote/]) await page.getByRole('combobox', { name }).waitFor();
   await audit(page, 'filters');
   for (const select of await page.locator('.study-filters select').all()) assert.ok((await boxOf(select)).width > 90);
 });
