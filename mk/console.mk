@@ -119,4 +119,4 @@ guide-pictures:
 	@$(MAKE) --no-print-directory check-console EVIDENCED_TEST_DATA= PICTURES=$(BUILD)/pictures \
 	    CONSOLE_TESTS='$(MAIN_STORY) $(PICTURED:%=tests/console/%.test.ts)'
 	@cd $(BUILD)/pictures && for picture in *.png; do \
-	    pngquant --force --strip --nofs --output $(CURDIR)/docs/guide/$$picture 48 $$picture || exit; done
+	    pngquant --force --strip --nofs --output $(CURDIR)/docs/guide/$$picture 128 $$picture || exit; done
