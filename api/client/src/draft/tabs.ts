@@ -44,7 +44,9 @@ const KNOWN_TABS = 100;
 
 const lockName = (id: string) => `evidenced:tab:${id}`;
 
+/** Null outside of a browser: the locks of Node.js span one process, so the tab of another process would seem closed. */
 export function browserLocks(): Locks | null {
+  if (typeof document === 'undefined') return null;
   const locks = (globalThis.navigator as { locks?: Locks } | undefined)?.locks;
   return locks ?? null;
 }
