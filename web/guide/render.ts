@@ -37,7 +37,7 @@ function anchorOf(heading: string, earlier: string[]): string {
 
 /** The Content-Security-Policy allows no style attribute. */
 function alignByClass(cell: Token): void {
-  const alignment = cell.attrGet('style')?.replace('text-align:', '');
+  const alignment = cell.attrGet('style')?.toString().replace('text-align:', '');
   if (alignment) cell.attrs = [['class', alignment]];
 }
 
@@ -45,7 +45,7 @@ function alignByClass(cell: Token): void {
 function rewriteLinks({ children }: Token, from: string, served: string[]): string[] {
   return children!.flatMap((token, at, all) => {
     const attribute = token.type === 'image' ? 'src' : 'href';
-    const [file, anchor] = token.attrGet(attribute)?.split('#') ?? [];
+    const [file, anchor] = token.attrGet(attribute)?.toString().split('#') ?? [];
     if (!file || /^[a-z]+:/.test(file)) return [];
     const path = posix.join(posix.dirname(from), file);
     if (served.includes(path)) {
