@@ -56,9 +56,23 @@ static bool is_readable(const mongoc_uri_t *uri, const char *option, char *ret_e
            EVD_REFUSE(ret_error, "Cannot read %s, the %s of the MongoDB URI.", path, option);
 }
 
+/*
+ * Version 2 of the driver refuses to parse a URI that names a SCRAM mechanism but no password. So a user without one
+ * gets a placeholder, which the caller replaces. The result must be freed with bson_free.
+ */
+static char *with_placeholder_password(const char *uri) {
+    const char *scheme_end = strstr(uri, "://");
+    if (scheme_end == NULL) return bson_strdup(uri);
+    const char *user = scheme_end + strlen("://"), *user_end = user + strcspn(user, ":@/?");
+    if (user_end == user || *user_end != '@') return bson_strdup(uri);
+    return bson_strdup_printf("%.*s:placeholder%s", (int)(user_end - uri), uri, user_end);
+}
+
 mongoc_uri_t *evd_mongo_uri_new(const struct evd_mongo_options *options, char ret_error[EVD_MONGO_ERROR_BYTES]) {
     bson_error_t error;
-    mongoc_uri_t *uri = mongoc_uri_new_with_error(options->uri, &error);
+    char *text = options->password == NULL ? bson_strdup(options->uri) : with_placeholder_password(options->uri);
+    mongoc_uri_t *uri = mongoc_uri_new_with_error(text, &error);
+    bson_free(text);
     if (uri == NULL) {
         (void)EVD_REFUSE(ret_error, "The MongoDB URI is invalid: %s.", error.message);
         return NULL;
