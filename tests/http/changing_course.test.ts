@@ -128,7 +128,7 @@ test('additions wait for the second reviewer, also while somebody without work l
   assert.deepEqual(await todo(review, ada), ['additions 1']);
 });
 
-test('a leaver’s draft on a finalised form is a to-do of those who stay, until they dismiss it', async () => {
+test('a former reviewer’s draft on a finalised form is a to-do of those who stay, until it is set aside', async () => {
   const review = await Review.ready(daemon, 1, { target: 1 });
   const ada = await review.member('reviewer');
   await body(ada.post(`${review.session()}/complete`, review.body({ randomised: false })));
@@ -139,13 +139,18 @@ test('a leaver’s draft on a finalised form is a to-do of those who stay, until
   await tab.put({ randomised: true });
   assert.deepEqual(await adminWork(review), []);
 
-  await operate(review, `members/${ada.id}/release`, {});
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: [] }));
   assert.deepEqual(await adminWork(review), ['corrections 1']);
-  const findings: Schemas['ReviewFinding'][] = (await body(review.admin.get(`${review.path}/checks`))).findings;
-  const { id, detail } = findings.find(({ kind }) => kind === 'unfinishedCorrection')!;
-  assert.match(detail!, /is no longer a reviewer/);
-  await body(review.admin.post(`${review.path}/checks/accept`, { findingId: id, reason: 'The paper agrees' }));
+  async function corrections() {
+    const findings: Schemas['ReviewFinding'][] = (await body(review.admin.get(`${review.path}/checks`))).findings;
+    return findings.filter(({ kind }) => kind === 'unfinishedCorrection').map(({ detail }) => detail);
+  }
+  assert.match((await corrections()).join(), /is no longer a reviewer/);
+
+  await operate(review, `members/${ada.id}/release`, {});
   assert.deepEqual(await adminWork(review), []);
+  await operate(review, `stages/${review.stage}/complete`, {});
+  assert.deepEqual(await corrections(), []);
 });
 
 test('the comparison that a leaver had begun is free at once', async () => {

@@ -59,6 +59,8 @@ void evd_check_completed_form(struct evd_checks *checks, const struct evd_gold_s
                  .action = form->is_former ? left : "changed a completed form, and has not chosen Complete or Discard",
                  .record = form->draft->base.id,
                  .version = form->draft->etag});
+    /* Nobody can restore or discard the copies of a former reviewer, and a leaver's draft becomes one. */
+    if (form->is_former) return;
     evd_uuid differing = evd_uuid_nil();
     for (size_t i = 0; i < form->copy_count; i++)
         if (evd_draft_changes_values(form->copies[i]->content, form->saved.items, form->saved.count, checks->scratch))
@@ -69,11 +71,7 @@ void evd_check_completed_form(struct evd_checks *checks, const struct evd_gold_s
              .author = form->reviewer,
              .role = "A reviewer",
              .is_in_form = true,
-             .is_for_anybody = form->is_former,
-             .action =
-                 form->is_former
-                     ? left
-                     : "has other answers set aside in a completed form, and has not chosen Restore or Discard copy",
+             .action = "has other answers set aside in a completed form, and has not chosen Restore or Discard copy",
              .record = differing});
 }
 

@@ -48,7 +48,7 @@ export function LeavingDialog({ member, name, suggestsStaying, onClose, onDone }
             </p>
             <p>
               <b>Goes to the other reviewers:</b> {count(forms, 'unfinished form')}, and the studies that they have
-              open. Their drafts are set aside.
+              open. Their drafts are set aside, also any changes to a completed form that they did not hand in.
             </p>
             {additions > 0 && (
               <p>
