@@ -242,6 +242,7 @@ static void prepare(void *self) {
     if (request->call.command->scope == EVD_WRITES_LOCKS) evd_edge_leave(request);
     if (preparing->refusal == NULL) preparing->refusal = evd_edge_take(request);
     if (preparing->refusal != NULL) return;
+    request->call.mails_invitations = request->edge->options.mails_invitations;
     if (command->uses_sign_in) request->call.sign_in.host = evd_edge_host(request);
     if (request->call.command->endless) preparing->refusal = evd_edge_admit_endless(request);
     if (request->call.command->uses_profile && !evd_token_is_personal(request->token)) {
@@ -266,6 +267,9 @@ static void on_overdue(struct evd_call *call) {
 
 static void on_done(struct evd_call *call) {
     struct evd_edge_request *request = call->owner;
+    const struct evd_edge_options *options = &request->edge->options;
+    if (call->outcome.code == EVD_OK && call->effects.mail != NULL)
+        options->queue_mail(options->mail_queue, call->effects.mail);
     if (request->is_overdue) {
         evd_http_exchange_release(request->exchange);
         return;
@@ -274,7 +278,7 @@ static void on_done(struct evd_call *call) {
     if (call->outcome.code == EVD_OK)
         request->person = call->sign_in.new_cookie.size_bytes > 0 ? evd_secret_investigator(call->sign_in.new_cookie)
                                                                   : call->sign_in.link_for;
-    /* Sign-in still needs the cookie and mail in the call's memory. */
+    /* Sign-in still needs the cookie in the call's memory. */
     if (!call->command->uses_sign_in) evd_call_shrink(call);
     if (call->precheck_bytes > 0)
         evd_edge_precheck_done(request);

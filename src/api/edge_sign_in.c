@@ -100,7 +100,6 @@ struct evd_edge_reply *evd_edge_sign_in_reply(struct evd_edge_request *request) 
     const struct evd_call_sign_in *sign_in = &request->call.sign_in;
     struct evd_edge_reply *reply = evd_edge_call_reply(request);
     if (request->call.outcome.code != EVD_OK) return reply;
-    if (sign_in->mail != NULL) sign_in->service->send(sign_in->service->self, sign_in->mail);
     if (sign_in->new_cookie.size_bytes == 0) return reply;
     struct evd_text name = cookie_name(request);
     /* Not Secure over http, which is loopback only: Safari would drop the cookie there. */

@@ -135,6 +135,10 @@ static bool open_keyring(struct evd_daemon *daemon, char *ret_error) {
 
 static bool open_edge(struct evd_daemon *daemon, char *ret_error) {
     daemon->operations = evd_operations_new(daemon->clock);
+    const bool sends_mail = text_of(daemon, EVD_CONFIG_SMTP_SERVER)[0] != '\0';
+    const bool knows_console =
+        text_of(daemon, EVD_CONFIG_CONSOLE_URL)[0] != '\0' || text_of(daemon, EVD_CONFIG_SIGN_IN_URL)[0] != '\0';
+    if (sends_mail) daemon->link_queue = evd_link_queue_new(daemon);
     struct evd_edge_options options = {
         .clock = daemon->clock,
         .keyring = daemon->keyring,
@@ -147,11 +151,15 @@ static bool open_edge(struct evd_daemon *daemon, char *ret_error) {
         .deadline_ms = (int64_t)number_of(daemon, EVD_CONFIG_DEADLINE_MS),
         .event_streams = number_of(daemon, EVD_CONFIG_CONNECTIONS) / 2,
         .event_interval_ms = (int64_t)number_of(daemon, EVD_CONFIG_EVENT_INTERVAL_MS),
-        .sends_mail = text_of(daemon, EVD_CONFIG_SMTP_SERVER)[0] != '\0',
+        .sends_mail = sends_mail,
+        .mails_invitations = sends_mail && knows_console,
+        .queue_mail = evd_link_queue_add,
+        .mail_queue = daemon->link_queue,
         .version = EVD_VERSION,
         .profile = PROFILE,
         .store_format = evd_daemon_store_format(daemon)};
-    if (daemon->operations == NULL) return evd_daemon_fail(ret_error, "Out of memory at start-up.");
+    if (daemon->operations == NULL || (sends_mail && daemon->link_queue == NULL))
+        return evd_daemon_fail(ret_error, "Out of memory at start-up.");
     options.console = daemon->console = evd_console_open(daemon->config, ret_error, EVD_DAEMON_ERROR_BYTES);
     if (daemon->console == NULL) return false;
     options.commands = evd_command_table(&options.command_count);
@@ -323,6 +331,7 @@ static void close_all(struct evd_daemon *daemon) {
     evd_runtime_close(daemon->runtime);
     if (daemon->store != NULL) evd_store_close(daemon->store);
     evd_edge_free(daemon->edge);
+    evd_link_queue_free(daemon->link_queue);
     evd_console_close(daemon->console);
     evd_operations_free(daemon->operations);
     evd_provider_close(daemon->provider);

@@ -1,35 +1,45 @@
 /* The daemon's mailer: its options, log lines and metric. No address is ever logged. */
 #include "daemon_private.h"
 
-#include "evidenced/base/array.h"
 #include "evidenced/domain/people/notice.h"
 #include "evidenced/effects/mailer.h"
 
 enum { PASSWORD_BYTES = 4096 };
 
-static void on_attempted(void *self, const struct evd_mail *mail, const char *error, long status) {
-    static const char *const events[EVD_MAIL_RESULT_COUNT] = {"mail-sent", "mail-failed", "mail-abandoned"};
-    const struct evd_daemon *daemon = self;
-    const struct evd_log_field fields[] = {
-        EVD_LOG_FIELD_UUID("project", mail->intent->project), EVD_LOG_FIELD_UUID("notice", mail->intent->base.id),
-        EVD_LOG_FIELD_I64("attempt", mail->intent->attempts), EVD_LOG_FIELD_I64("smtp_status", status),
-        EVD_LOG_FIELD_TEXT("error", evd_text_from(error))};
-    bool sent = mail->result == EVD_MAIL_SENT;
-    evd_figures_mail(daemon->figures, mail->result);
-    evd_log_event(daemon->log, sent ? EVD_LOG_INFO : EVD_LOG_WARN, events[mail->result], fields,
-                  EVD_COUNT_OF(fields) - (sent ? 1 : 0));
+enum { REPLY_FIELDS = 3 };
+
+/* Returns how many of the fields say something. */
+static size_t describe_reply(enum evd_mail_result result, const struct evd_smtp_reply *reply,
+                             struct evd_log_field ret_fields[REPLY_FIELDS]) {
+    const struct evd_log_field fields[REPLY_FIELDS] = {
+        EVD_LOG_FIELD_I64("smtp_status", reply->status), EVD_LOG_FIELD_TEXT("error", evd_text_from(reply->error)),
+        EVD_LOG_FIELD_TEXT("explanation", evd_text_from(reply->explanation))};
+    memcpy(ret_fields, fields, sizeof fields);
+    if (result == EVD_MAIL_SENT) return 1;
+    return reply->explanation[0] == '\0' ? REPLY_FIELDS - 1 : REPLY_FIELDS;
 }
 
-static void on_link_attempted(void *self, enum evd_mail_result result, const char *error, long status) {
+static void on_attempted(void *self, const struct evd_mail *mail, const struct evd_smtp_reply *reply) {
+    enum { NOTICE_FIELDS = 3 };
+    static const char *const events[EVD_MAIL_RESULT_COUNT] = {"mail-sent", "mail-failed", "mail-abandoned"};
     const struct evd_daemon *daemon = self;
-    if (result != EVD_MAIL_FAILED) {
-        evd_daemon_link_mailed(self, result == EVD_MAIL_SENT ? NULL : error, status);
-        return;
-    }
-    const struct evd_log_field fields[] = {EVD_LOG_FIELD_I64("smtp_status", status),
-                                           EVD_LOG_FIELD_TEXT("error", evd_text_from(error))};
+    struct evd_log_field fields[NOTICE_FIELDS + REPLY_FIELDS] = {EVD_LOG_FIELD_UUID("project", mail->intent->project),
+                                                                 EVD_LOG_FIELD_UUID("notice", mail->intent->base.id),
+                                                                 EVD_LOG_FIELD_I64("attempt", mail->intent->attempts)};
+    const size_t count = NOTICE_FIELDS + describe_reply(mail->result, reply, fields + NOTICE_FIELDS);
+    evd_figures_mail(daemon->figures, mail->result);
+    evd_log_event(daemon->log, mail->result == EVD_MAIL_SENT ? EVD_LOG_INFO : EVD_LOG_WARN, events[mail->result],
+                  fields, count);
+}
+
+void evd_daemon_link_attempted(void *self, enum evd_mail_result result, const struct evd_smtp_reply *reply) {
+    static const char *const events[EVD_MAIL_RESULT_COUNT] = {"link-mail-sent", "link-mail-deferred",
+                                                              "link-mail-failed"};
+    const struct evd_daemon *daemon = self;
+    struct evd_log_field fields[REPLY_FIELDS];
+    const size_t count = describe_reply(result, reply, fields);
     evd_figures_mail(daemon->figures, result);
-    evd_log_event(daemon->log, EVD_LOG_WARN, "link-mail-deferred", fields, EVD_COUNT_OF(fields));
+    evd_log_event(daemon->log, result == EVD_MAIL_SENT ? EVD_LOG_INFO : EVD_LOG_WARN, events[result], fields, count);
 }
 
 static bool is_domain_name(const char *name) {
@@ -78,7 +88,7 @@ bool evd_daemon_open_mailer(struct evd_daemon *daemon, char ret_error[EVD_DAEMON
                                          .requires_tls = tls != NO_TLS,
                                          .attempted = on_attempted,
                                          .next_message = evd_daemon_next_link,
-                                         .message_attempted = on_link_attempted,
+                                         .message_attempted = evd_daemon_link_attempted,
                                          .self = daemon};
     if (server[0] == '\0') return true;
     if (strpbrk(server, "/@?# ") != NULL || strchr(server, ':') == NULL || strlen(server) > EVD_MAIL_ADDRESS_BYTES)

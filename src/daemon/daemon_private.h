@@ -5,6 +5,7 @@
 #define EVIDENCED_SRC_HTTP_DAEMON_PRIVATE_H
 
 #include "evidenced/base/budget.h"
+#include "evidenced/effects/mailer.h"
 #include "evidenced/http/server.h"
 
 #include "daemon_locks.h"
@@ -70,6 +71,7 @@ struct evd_daemon {
     bool is_access_held;                    /* at the start */
     struct evd_daemon_locks *locks;         /* NULL: not a node of a lock cluster */
     struct evd_daemon_sign_in *sign_in;     /* NULL: built-in sign-in is off */
+    struct evd_link_queue *link_queue;      /* NULL: no mail is sent */
     struct evd_mailer *mailer;              /* NULL: no mail is sent */
     struct evd_driver *driver;              /* of operations */
     struct evd_checker *checker;            /* of integrity */
@@ -124,9 +126,20 @@ void evd_daemon_watch_keys(struct evd_daemon *daemon);
 bool evd_daemon_open_sign_in(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
 void evd_daemon_close_sign_in(struct evd_daemon *daemon);
 
-/** The mailer's `next_message` and the report of a message's last attempt; `self` is the daemon. */
+/** NULL: built-in sign-in is off. */
+const struct evd_sign_in_service *evd_daemon_sign_in_service(const struct evd_daemon *daemon);
+
+/* daemon_link_mail.c */
+
+/** NULL without memory. */
+struct evd_link_queue *evd_link_queue_new(struct evd_daemon *daemon);
+void evd_link_queue_free(struct evd_link_queue *queue);
+
+/** The edge's `queue_mail`; `self` is the queue. Any thread may call. */
+void evd_link_queue_add(void *self, const struct evd_link_mail *mail);
+
+/** The mailer's `next_message`; `self` is the daemon. */
 bool evd_daemon_next_link(void *self, struct evd_message *ret_message);
-void evd_daemon_link_mailed(void *self, const char *error, long status);
 
 /* daemon_store.c */
 
@@ -167,6 +180,9 @@ void evd_daemon_log_keys(const struct evd_daemon *daemon);
 bool evd_daemon_open_provider(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);
 
 /* daemon_mail.c */
+
+/** Logs and counts an attempt to send mail of the link queue; `self` is the daemon. */
+void evd_daemon_link_attempted(void *self, enum evd_mail_result result, const struct evd_smtp_reply *reply);
 
 /** Start sending mail, if configured. False, with a message, when the options are unusable. */
 bool evd_daemon_open_mailer(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);

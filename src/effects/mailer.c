@@ -83,24 +83,70 @@ static size_t format_message(const struct evd_mailer_options *options, const str
     return size;
 }
 
-static CURLcode send_message(const struct evd_mailer *mailer, const struct evd_message *message, evd_uuid id) {
+/* The text of the server's refusals in one attempt. */
+struct refusal {
+    char text[2 * EVD_SMTP_EXPLANATION_BYTES];
+    size_t size_bytes;
+};
+
+/* libcurl passes each line of a reply as a header, such as "550-5.1.1 No such user". */
+static size_t on_reply_line(char *line, size_t size, size_t count, void *self) {
+    enum { STATUS_BYTES = 4 };
+    struct refusal *refusal = self;
+    const size_t line_bytes = size * count;
+    if (line_bytes <= STATUS_BYTES || (line[0] != '4' && line[0] != '5')) return line_bytes;
+    const size_t text_bytes = line_bytes - STATUS_BYTES;
+    /* Only whole lines, because a cut address could escape redaction. Their line ends separate them. */
+    if (text_bytes > sizeof refusal->text - refusal->size_bytes) return line_bytes;
+    memcpy(refusal->text + refusal->size_bytes, line + STATUS_BYTES, text_bytes);
+    refusal->size_bytes += text_bytes;
+    return line_bytes;
+}
+
+static CURLcode transfer(const struct evd_mailer *mailer, const struct evd_message *message, evd_uuid id,
+                         struct refusal *ret_refusal) {
     char text[MESSAGE_BYTES];
     FILE *input = fmemopen(text, format_message(&mailer->options, message, id, text), "r");
     if (input == NULL) return CURLE_OUT_OF_MEMORY;
     struct curl_slist *recipients = curl_slist_append(NULL, message->address);
     (void)curl_easy_setopt(mailer->curl, CURLOPT_MAIL_RCPT, recipients);
     (void)curl_easy_setopt(mailer->curl, CURLOPT_READDATA, input);
+    (void)curl_easy_setopt(mailer->curl, CURLOPT_HEADERFUNCTION, on_reply_line);
+    (void)curl_easy_setopt(mailer->curl, CURLOPT_HEADERDATA, ret_refusal);
     CURLcode code = recipients == NULL ? CURLE_OUT_OF_MEMORY : curl_easy_perform(mailer->curl);
+    (void)curl_easy_setopt(mailer->curl, CURLOPT_HEADERFUNCTION, NULL);
+    (void)curl_easy_setopt(mailer->curl, CURLOPT_HEADERDATA, NULL);
     curl_slist_free_all(recipients);
     (void)fclose(input);
     return code;
 }
 
-static CURLcode send_mail(const struct evd_mailer *mailer, const struct evd_mail *mail) {
+/* A 5xx reply is final (RFC 5321 §4.2.1). One about TLS or the login is not: the operator can fix the options. */
+static enum evd_mail_result result_of(CURLcode code, long status) {
+    enum { PERMANENT_CLASS = 5, AUTHENTICATION_REQUIRED = 530 };
+    if (code == CURLE_OK) return EVD_MAIL_SENT;
+    if (code == CURLE_LOGIN_DENIED || code == CURLE_USE_SSL_FAILED || status == AUTHENTICATION_REQUIRED)
+        return EVD_MAIL_FAILED;
+    return status / 100 == PERMANENT_CLASS ? EVD_MAIL_ABANDONED : EVD_MAIL_FAILED;
+}
+
+static enum evd_mail_result send_message(const struct evd_mailer *mailer, const struct evd_message *message,
+                                         evd_uuid id, struct evd_smtp_reply *ret_reply) {
+    struct refusal refusal = {};
+    CURLcode code = transfer(mailer, message, id, &refusal);
+    *ret_reply = (struct evd_smtp_reply){.error = curl_easy_strerror(code)};
+    (void)curl_easy_getinfo(mailer->curl, CURLINFO_RESPONSE_CODE, &ret_reply->status);
+    evd_mail_reply_redact((struct evd_text){refusal.text, refusal.size_bytes}, evd_text_from(message->address),
+                          sizeof ret_reply->explanation, ret_reply->explanation);
+    return result_of(code, ret_reply->status);
+}
+
+static enum evd_mail_result send_mail(const struct evd_mailer *mailer, const struct evd_mail *mail,
+                                      struct evd_smtp_reply *ret_reply) {
     struct evd_message message = {.subject = evd_notice_message(mail->intent->content)};
     (void)snprintf(message.address, sizeof message.address, EVD_TEXT_FMT, EVD_TEXT_ARG(mail->address));
     format_body(mail, mailer->options.console_url, message.body);
-    return send_message(mailer, &message, mail->intent->base.id);
+    return send_message(mailer, &message, mail->intent->base.id, ret_reply);
 }
 
 static void on_call_done(struct evd_call *call) {
@@ -125,15 +171,6 @@ static bool run_call(struct evd_mailer *mailer, struct evd_call *call) {
     mailer->call_done = false;
     (void)pthread_mutex_unlock(&mailer->mutex);
     return call->outcome.code == EVD_OK;
-}
-
-/* A 5xx reply is final (RFC 5321 §4.2.1). One about TLS or the login is not: the operator can fix the options. */
-static enum evd_mail_result result_of(CURLcode code, long status) {
-    enum { PERMANENT_CLASS = 5, AUTHENTICATION_REQUIRED = 530 };
-    if (code == CURLE_OK) return EVD_MAIL_SENT;
-    if (code == CURLE_LOGIN_DENIED || code == CURLE_USE_SSL_FAILED || status == AUTHENTICATION_REQUIRED)
-        return EVD_MAIL_FAILED;
-    return status / 100 == PERMANENT_CLASS ? EVD_MAIL_ABANDONED : EVD_MAIL_FAILED;
 }
 
 /* Waiting as long again as it has waited so far doubles the delay. False when the message must be given up. */
@@ -168,26 +205,22 @@ static bool take_unstored(struct evd_mailer *mailer, struct unstored *ret_mail) 
 
 static bool send_unstored(struct evd_mailer *mailer) {
     struct unstored mail;
-    long status = 0;
+    struct evd_smtp_reply reply;
     if (!take_unstored(mailer, &mail)) return false;
-    CURLcode code = send_message(mailer, &mail.message, mail.id);
-    (void)curl_easy_getinfo(mailer->curl, CURLINFO_RESPONSE_CODE, &status);
-    enum evd_mail_result result = result_of(code, status);
+    enum evd_mail_result result = send_message(mailer, &mail.message, mail.id, &reply);
     if (result == EVD_MAIL_FAILED && !defer(mailer, &mail)) result = EVD_MAIL_ABANDONED;
     explicit_bzero(&mail, sizeof mail);
-    mailer->options.message_attempted(mailer->options.self, result, curl_easy_strerror(code), status);
+    mailer->options.message_attempted(mailer->options.self, result, &reply);
     return true;
 }
 
 static void deliver(struct evd_mailer *mailer, struct evd_mail *mail, struct evd_arena *arena) {
     struct evd_call settle = {.command = &evd_settle_mail, .arena = arena, .request = mail};
-    CURLcode code = send_mail(mailer, mail);
-    long status = 0;
-    (void)curl_easy_getinfo(mailer->curl, CURLINFO_RESPONSE_CODE, &status);
-    mail->result = result_of(code, status);
+    struct evd_smtp_reply reply;
+    mail->result = send_mail(mailer, mail, &reply);
     (void)run_call(mailer, &settle); /* if this fails, the lease expires and the mail is sent again */
     evd_arena_done(&settle.attempt_arena);
-    mailer->options.attempted(mailer->options.self, mail, curl_easy_strerror(code), status);
+    mailer->options.attempted(mailer->options.self, mail, &reply);
 }
 
 static bool dispatch_one(struct evd_mailer *mailer, struct evd_job_run *run) {

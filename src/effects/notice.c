@@ -173,6 +173,13 @@ void evd_notify_namesake(struct evd_call *call) {
     notify_roles(call, intent, EVD_CAN_ADMINISTER);
 }
 
+void evd_notify_roles(struct evd_call *call, evd_uuid member, struct evd_texts roles) {
+    assert(roles.count > 0);
+    struct evd_intent intent = intent_of(call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED});
+    intent.content->roles = roles;
+    notify_people(call, intent, (struct evd_uuids){&member, 1});
+}
+
 void evd_notify_flagged_file(struct evd_call *call, const struct evd_study_file *file) {
     struct evd_intent intent = intent_of(
         call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = file->base.id, .study = file->study});

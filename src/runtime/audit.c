@@ -61,6 +61,7 @@ static bool add_member(const struct evd_field *field, const void *request, struc
     const void *value = (const uint8_t *)request + field->offset;
     size_t start = to->size_bytes;
     if (strcmp(field->key, "secret") == 0 || strcmp(field->key, "device") == 0) return false;
+    if (strcmp(field->key, "address") == 0) return ((const struct evd_text *)value)->size_bytes == 0;
     if (field->kind == EVD_KIND_LIST && ((const struct evd_list *)value)->count > LIST_ITEMS) return false;
     evd_json_write_members(&(struct evd_type){.fields = field, .field_count = 1}, request, to);
     bool fits = to->size_bytes - start <= MEMBER_BYTES;

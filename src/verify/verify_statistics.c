@@ -38,7 +38,8 @@ static uint64_t checksum_of(const struct evd_stage_totals *totals) {
     sum = weigh_own(sum, totals->for_anybody);
     for (size_t i = 0; i < totals->reviewers.count; i++) {
         const struct evd_reviewer_totals *row = &totals->reviewers.items[i];
-        const int64_t own[] = {row->included, row->excluded, row->incomplete, row->completed, row->needs_updating};
+        const int64_t own[] = {row->included,       row->excluded,   row->incomplete,  row->completed,
+                               row->needs_updating, row->taken_over, row->to_take_over};
         uint64_t id[2];
         memcpy(id, row->reviewer.bytes, sizeof id);
         sum += ((id[0] ^ id[1]) | 1U) * weigh(weigh_own(0, row->difference), own, EVD_COUNT_OF(own));

@@ -7,6 +7,7 @@
 #include "evidenced/commands/sign_in.h"
 #include "evidenced/domain/people/account.h"
 #include "evidenced/effects/host.h"
+#include "evidenced/effects/link_mail.h"
 #include "evidenced/effects/password_hasher.h"
 #include "evidenced/effects/sign_in.h"
 #include "evidenced/records/keys.h"
@@ -96,7 +97,7 @@ static enum evd_outcome_code run(struct browser *browser, const struct evd_comma
             calls += *line == '\n';
         if (done && call->sign_in.new_cookie.size_bytes > 0)
             (void)snprintf(browser->cookie, TEXT_BYTES, EVD_TEXT_FMT, EVD_TEXT_ARG(call->sign_in.new_cookie));
-        if (done && call->sign_in.mail != NULL) mailed = *call->sign_in.mail;
+        if (done && call->effects.mail != NULL) mailed = *call->effects.mail;
         if (call->parts.committed > 0 && ((const struct evd_password_job *)call->parts.state)->guess.bytes != NULL) {
             landed++; /* the guess was counted */
             evd_test_clock_advance(&house.clock, 6 * MINUTE_MS);

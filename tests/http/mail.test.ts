@@ -1,64 +1,25 @@
 // Notices and sign-in links by mail, through a real SMTP server (aiosmtpd).
 import assert from 'node:assert/strict';
-import { execFileSync, spawn } from 'node:child_process';
-import { createPrivateKey, sign } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { createPrivateKey, randomUUID, sign } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { after, before, test, type TestContext } from 'node:test';
 import { Browser, operatorLink, ORIGIN } from './support/browser.js';
-import { asOperator } from './support/caller.js';
+import { asOperator, Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { metric } from './support/locks.js';
+import { startMailServer, type MailServer } from './support/mail_server.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { trustedBySystem, withoutNamespaces } from './support/trust.js';
 
-const directory = mkdtempSync(join(tmpdir(), 'evidenced-mail-'));
-const cert = join(directory, 'cert'),
-  key = join(directory, 'key'),
-  password = join(directory, 'password');
-execFileSync(
-  'openssl',
-  [
-    'req',
-    '-x509',
-    '-newkey',
-    'ed25519',
-    '-nodes',
-    '-subj',
-    '/CN=mail',
-    '-addext',
-    'subjectAltName=IP:127.0.0.1',
-    '-out',
-    cert,
-    '-keyout',
-    key,
-  ],
-  { stdio: 'ignore' },
-);
-writeFileSync(password, 'secret\n');
-const server = spawn('/usr/bin/python3', ['tests/http/support/smtp.py', cert, key], {
-  stdio: ['pipe', 'pipe', 'ignore'],
-});
-const lines = createInterface({ input: server.stdout })[Symbol.asyncIterator]();
-const received = async () =>
-  JSON.parse((await lines.next()).value ?? assert.fail('no SMTP server: install python3-aiosmtpd'));
-
-let smtp: Record<string, string>;
+let server: MailServer, smtp: Record<string, string>, cert: string;
+const received = () => server.received();
 before(async () => {
-  smtp = {
-    'smtp-server': `127.0.0.1:${await received()}`,
-    'smtp-from': 'reviews@example.org',
-    'smtp-user': 'sender',
-    'smtp-password-file': password,
-  };
+  server = await startMailServer();
+  ({ untrusted: smtp, cert } = server);
 });
-after(() => {
-  server.kill();
-  rmSync(directory, { recursive: true });
-});
+after(() => server.stop());
 
 function withClaims(daemon: Daemon, token: string, claims: object): string {
   const [header, payload] = token.split('.'),
@@ -97,11 +58,11 @@ test('mail goes to the address in the token, and user text stays in the body', a
     { email: 'a@example.org,b@example.org' },
     { email: 'a@example.org', email_verified: false },
   ])
-    assert.match((await prefer(claims)).problem.detail, /verified email address/);
+    assert.match((await prefer(claims)).problem.detail, /verified address/);
   await body(prefer({ email: 'ada@example.org', email_verified: true }));
   const [logged, mail] = await Promise.all([daemon.logged('mail-sent'), received(), openBatch()]);
   assert.deepEqual(
-    [mail.to, mail.headers.Bcc, mail.headers.Subject],
+    [mail.to, mail.headers['Bcc'], mail.headers['Subject']],
     [['ada@example.org'], undefined, 'The work available to you in a stage has changed'],
   );
   assert.ok(mail.text.includes(name));
@@ -110,7 +71,12 @@ test('mail goes to the address in the token, and user text stays in the body', a
   assert.doesNotMatch(JSON.stringify(logged), /@/);
   assert.equal(await metric([daemon], 'evidenced_mail_attempts_total{result="sent"}'), 1);
   await body(prefer({}, false));
-  assert.deepEqual(await body(ada.get('/v1/me/mail')), { available: true, enabled: false, address: null });
+  assert.deepEqual(await body(ada.get('/v1/me/mail')), {
+    available: true,
+    enabled: false,
+    address: null,
+    sendsInvitations: true,
+  });
   await body(prefer({ email: 'ada@example.org' }));
   for (const disabled of [true, false])
     await body(asOperator(daemon, 'POST', `/v1/server/people/${ada.id}/disabled`, { disabled }));
@@ -127,7 +93,7 @@ test('a reminder reaches the inbox and the mail once', async (context) => {
   await body(prefer({ email: 'ada@example.org' }));
   const remind = () => review.admin.post(`${review.path}/reminders`, { investigatorId: ada.id });
   const [mail, ...replies] = await Promise.all([received(), remind(), remind()]);
-  assert.equal(mail.headers.Subject, 'A lead of this review reminds you of your open work');
+  assert.equal(mail.headers['Subject'], 'A lead of this review reminds you of your open work');
   assert.ok(replies.some(({ status }) => status === 200));
   assert.match((await remind()).problem.detail, /last 24 hours/);
   const { items } = await body(ada.get(`${review.path}/inbox`));
@@ -211,7 +177,7 @@ test('sign-in links go only to a confirmed address, three at a time, and the res
   }
   async function toldOfChange(to: string): Promise<void> {
     const mail = await received();
-    assert.deepEqual([mail.to, mail.headers.Subject], [[to], 'Your sign-in address for evidenced has changed']);
+    assert.deepEqual([mail.to, mail.headers['Subject']], [[to], 'Your sign-in address for evidenced has changed']);
   }
   const setAddress = (who: Browser, address: string) =>
     body(who.ask('PUT', '/v1/me/sign-in/address', { address })).then(() => mailed('confirm-address', address));
@@ -250,4 +216,122 @@ test('sign-in links go only to a confirmed address, three at a time, and the res
   assert.equal(deferred['smtp_status'], 451);
   await body(confirm(cy, retried));
   await toldOfChange('cy@example.org');
+});
+
+test('mail goes out over implicit TLS, and only with the right login', async (context) => {
+  const options = { ...server.options, ...server.implicitTls };
+  const { prefer, openBatch } = await setUp(context, options);
+  await body(prefer({ email: 'ada@example.org' }));
+  const [mail] = await Promise.all([received(), openBatch()]);
+  assert.deepEqual(mail.to, ['ada@example.org']);
+
+  const stranger = await setUp(context, { ...options, 'smtp-user': 'stranger' });
+  await body(stranger.prefer({ email: 'ada@example.org' }));
+  const [logged] = await Promise.all([stranger.daemon.logged('mail-failed'), stranger.openBatch()]);
+  assert.equal(logged['explanation'], '5.7.8 Authentication credentials invalid');
+});
+
+const invite = (review: Review, terms: object, key: string = randomUUID()) =>
+  review.admin.ask('POST', `${review.path}/invitations`, {
+    key,
+    body: { secret: randomUUID(), roles: ['reviewer'], ...terms },
+  });
+
+test('the log has a mail server’s explanation, without the recipient', async (context) => {
+  const address = 'unknown.lovelace@example.org';
+  const { daemon, review, prefer, openBatch } = await setUp(context, { ...server.options, 'sign-in-url': ORIGIN });
+  await body(prefer({ email: address }));
+  const [ofNotice] = await Promise.all([daemon.logged('mail-abandoned'), openBatch()]);
+  const [ofLink] = await Promise.all([daemon.logged('link-mail-failed'), body(invite(review, { address }))]);
+  for (const line of [ofNotice, ofLink]) {
+    assert.equal(line['explanation'], '5.1.1 [hidden] no mailbox 5.1.1 for [hidden]');
+    assert.doesNotMatch(JSON.stringify(line), /lovelace/i);
+  }
+});
+
+test('an invitation is mailed once, and its address is kept only while it is open', async (context) => {
+  const { daemon, review } = await setUp(
+    context,
+    { ...server.options, 'console-url': 'https://example.org/r/' },
+    'Asthma',
+  );
+  const addresses = async () =>
+    (await body(review.admin.get(`${review.path}/invitations`))).items.map(
+      ({ address }: { address?: string }) => address,
+    );
+  await body(review.admin.ask('PUT', '/v1/me', { body: { name: 'Lea' } }));
+  const secret = randomUUID();
+  const key = randomUUID();
+  await body(invite(review, { secret, address: 'ben@example.org' }, key));
+  await body(invite(review, { secret, address: 'ben@example.org' }, key));
+  const mail = await received();
+  assert.deepEqual(mail.to, ['ben@example.org']);
+  assert.match(mail.text, /^Lea invites you to the review "Asthma"/);
+  assert.ok(mail.text.includes(`https://example.org/r/#/join/${review.project}/${secret}`));
+  assert.deepEqual(await addresses(), ['ben@example.org']);
+
+  await body(new Caller(daemon).post(`${review.path}/join`, { secret }));
+  const { id } = await body(invite(review, { address: 'cy@example.org' }));
+  assert.deepEqual((await received()).to, ['cy@example.org']); // the queue is in order
+  await body(review.admin.ask('POST', `${review.path}/invitations/${id}/revoke`));
+  assert.deepEqual(await addresses(), [undefined, undefined]);
+  assert.doesNotMatch((await review.admin.get(`${review.path}/audit-log`)).text, /example\.org/);
+});
+
+test('an invitation is not mailed to a bad address, without the console’s URL, or in bulk', async (context) => {
+  const address = 'ben@example.org';
+  const unaware = await setUp(context, server.options);
+  assert.match((await invite(unaware.review, { address })).problem.detail, /console-url/);
+  assert.equal((await body(unaware.ada.get('/v1/me/mail'))).sendsInvitations, undefined);
+
+  const { review } = await setUp(context, { ...server.options, 'sign-in-url': ORIGIN });
+  for (const bad of ['', 'ben', `${address}\r\nBcc: eve@example.org`])
+    assert.match((await invite(review, { address: bad })).problem.detail, /one plain ASCII address/);
+  for (let i = 0; i < 49; i++) await body(invite(review, {}));
+  await body(invite(review, { address }));
+  assert.ok((await received()).text.includes(`${ORIGIN}/app/#/join/`));
+  assert.match((await invite(review, { address })).problem.detail, /50 invitations in the last 24 hours/);
+  await body(invite(review, {}));
+});
+
+test('a newcomer is asked to confirm her address, which recovery then uses', async (context) => {
+  const { daemon, review } = await setUp(context, { ...server.options, 'sign-in-url': ORIGIN });
+  async function signUp(details: object) {
+    const browser = new Browser(daemon);
+    const secret = randomUUID();
+    await body(invite(review, { secret }));
+    await body(browser.ask('POST', `${review.path}/sign-up`, { secret, ...details }));
+    await body(browser.fetchToken());
+    return browser;
+  }
+  const password = 'engine notes on bernoulli';
+  await signUp({ signInName: 'cy', password });
+  const ben = await signUp({ signInName: 'Ben@example.org', password });
+  const confirmation = await received(); // and none for Cy before it
+  assert.deepEqual(confirmation.to, ['Ben@example.org']);
+  const secret = /confirm-address\/(\S+)/.exec(confirmation.text)![1];
+  await body(ben.ask('POST', '/v1/me/sign-in/address/confirm', { secret }));
+  await body(new Browser(daemon).ask('POST', '/v1/sign-in/mail', { address: 'ben@example.org' }));
+  assert.equal((await received()).headers['Subject'], 'Your sign-in link for evidenced');
+
+  // Nothing shows that the address is taken.
+  const other = await signUp({ address: 'ben@example.org' });
+  assert.equal((await received()).headers['Subject'], 'Confirm your address for evidenced');
+  assert.equal((await body(other.ask('GET', '/v1/me/sign-in'))).pendingAddress, 'ben@example.org');
+});
+
+test('a member whose roles change gets one notice, also by mail', async (context) => {
+  const { review, ada, prefer } = await setUp(context, server.options);
+  const setRoles = (...roles: string[]) =>
+    body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles }));
+  await body(prefer({ email: 'ada@example.org' }));
+  await setRoles('reviewer');
+  await setRoles('reviewer', 'reconciler');
+  await setRoles('reconciler', 'reviewer');
+  assert.equal((await received()).headers['Subject'], 'Your roles in this review have changed');
+  const { items } = await body(ada.get(`${review.path}/inbox`));
+  assert.deepEqual(
+    items.flatMap(({ roles }: { roles?: string[] }) => roles ?? []),
+    ['reviewer', 'reconciler'],
+  );
 });

@@ -11,6 +11,7 @@ import { Browser, operatorLink, ORIGIN, secretOf } from './support/browser.js';
 import { asOperator, Caller, type Reply } from './support/caller.js';
 import { exampleOf, operations } from './support/contract.js';
 import { Daemon } from './support/daemon.js';
+import { blocksOf, deleteProject, dump } from './support/dump.js';
 import { confirmAccess, ctl, dataOf, evidencectl, restore } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -281,4 +282,60 @@ test('the documented examples run', async (context) => {
       assert.ok(execFileSync(program, [flag, code!], { env, encoding: 'utf8', stdio: 'pipe' }).includes(title)),
     );
   }
+});
+
+test('the last server administrator cannot erase herself, and of two only one can', async (context) => {
+  const { daemon, ada, bob, newPerson, control } = await start(context);
+  const erase = (person: Browser) => person.ask('DELETE', `/v1/people/${person.id}`);
+  const disabled = await newPerson();
+  control('person', 'grant', disabled.id, 'administrator');
+  control('person', 'disable', disabled.id);
+  assert.match((await erase(ada)).problem.detail, /last administrator/);
+
+  control('person', 'grant', bob.id, 'administrator');
+  const replies = await Promise.all([erase(ada), erase(bob)]);
+  assert.deepEqual(replies.map(({ status }) => status).sort(), [200, 409]);
+  const last = replies[0].status === 200 ? bob : ada;
+  await body(asOperator(daemon, 'DELETE', `/v1/people/${last.id}`));
+});
+
+test('a server administrator previews and loads a dump, and nobody else does', async (context) => {
+  const { review, script, ada, bob, newPerson, newToken } = await start(context);
+  const personal = await newToken();
+  await body(bob.ask('PUT', '/v1/me', { name: 'Bob' }));
+  const bytes = readFileSync(dump(review));
+  const blocks = blocksOf(bytes);
+  const send = ({ token }: { token: string }, block: Buffer, query = '') =>
+    script.ask('POST', `/v1/operator/projects/${review.project}/dump-blocks${query}`, {
+      token,
+      text: block,
+      headers: { 'Content-Type': 'application/octet-stream' },
+    });
+  const preview = (who: { token: string }) => send(who, blocks.at(-1)!, '?dryRun=true');
+  assert.match((await preview(ada)).problem.detail, /already exists/);
+  const asReferences = { text: bytes, headers: { 'Content-Type': 'text/csv' } };
+  assert.match(
+    (await review.admin.ask('POST', `${review.path}/imports?dryRun=true`, asReferences)).text,
+    /Server page/,
+  );
+  deleteProject(review);
+  for (const stranger of [bob, script]) {
+    assert.equal((await preview(stranger)).status, 404);
+    assert.equal((await send(stranger, blocks[0]!)).status, 404);
+  }
+  assert.equal((await send(personal, blocks[0]!)).problem.cause, 'tokenScope');
+
+  const { members } = (await body(preview(ada))).preview;
+  assert.deepEqual(
+    members.find(({ id }: { id: string }) => id === bob.id),
+    { id: bob.id, name: 'Bob', roles: ['admin', 'reviewer'], accountId: bob.id },
+  );
+  assert.equal((await bob.ask('GET', review.path)).status, 404);
+  const lead = await newPerson();
+  for (const block of blocks) await body(send(ada, block, `?keepMembers=true&member=${review.admin.id}=${lead.id}`));
+  assert.equal((await body(lead.ask('GET', `${review.path}/studies`))).items.length, 5);
+  await body(bob.ask('GET', review.path));
+  assert.equal((await ada.ask('GET', review.path)).status, 404);
+  const { items } = await body(lead.ask('GET', `${review.path}/audit-log`));
+  assert.match(JSON.stringify(items[0]), new RegExp(ada.id));
 });

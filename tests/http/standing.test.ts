@@ -182,6 +182,21 @@ async function succeeded(made: Standing) {
   return dee;
 }
 
+test('progress shows what a successor owes and has done', async () => {
+  const made = await Standing.of(daemon);
+  const dee = await succeeded(made);
+  async function row() {
+    const { reviewers }: Schemas['StageProgress'] = await made.get(`stages/${made.review.stage}/progress`);
+    const { completed, takenOver = 0, toTakeOver = 0 } = reviewers.find(({ reviewerId }) => reviewerId === dee.id)!;
+    return { completed, takenOver, toTakeOver };
+  }
+  assert.deepEqual(await row(), { completed: 0, takenOver: 0, toTakeOver: 2 });
+  await made.succeed(dee, 'Bleeding', [6, 3], 0);
+  assert.deepEqual(await row(), { completed: 0, takenOver: 1, toTakeOver: 1 });
+  await made.succeed(dee, 'Bleeding', [6, 3], 1);
+  assert.deepEqual(await row(), { completed: 0, takenOver: 2, toTakeOver: 0 });
+});
+
 test('a successor owes only the additions, and equal ones are approved', async () => {
   const made = await Standing.of(daemon);
   const dee = await succeeded(made);

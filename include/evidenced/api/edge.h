@@ -27,6 +27,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct evd_link_mail;
 struct evd_clock;
 struct evd_command;
 struct evd_console;
@@ -59,7 +60,10 @@ struct evd_edge_options {
     unsigned store_format;
     size_t event_streams; /* the most that may be open at once; needs `operations` */
     int64_t event_interval_ms;
-    bool sends_mail;
+    bool sends_mail, mails_invitations;
+    /* Copies the mail into `mail_queue`, or drops it when that is full. Needed if `sends_mail`. */
+    void (*queue_mail)(void *mail_queue, const struct evd_link_mail *mail);
+    void *mail_queue;
     const struct evd_console *console; /* NULL: none */
 };
 

@@ -8,7 +8,14 @@
 struct evd_clock;
 struct evd_mailer;
 
-enum { EVD_CONSOLE_URL_BYTES = 400 };
+enum { EVD_CONSOLE_URL_BYTES = 400, EVD_SMTP_EXPLANATION_BYTES = 400 };
+
+/* How an attempt ended. It holds no address and no link, so it may be logged. */
+struct evd_smtp_reply {
+    long status;                                      /* the last SMTP status, or 0 */
+    const char *error;                                /* static */
+    char explanation[EVD_SMTP_EXPLANATION_BYTES + 1]; /* the server's words for a refusal; empty: none */
+};
 
 /* Plain text for one recipient. */
 struct evd_message {
@@ -24,11 +31,11 @@ struct evd_mailer_options {
     const char *url, *from, *user, *password, *ca_file;
     bool requires_tls;
     char console_url[EVD_CONSOLE_URL_BYTES + 1]; /* empty: notices have no link */
-    /* After each attempt. `error` is static and holds no address; `status` is the last SMTP status, or 0. */
-    void (*attempted)(void *self, const struct evd_mail *mail, const char *error, long status);
+    /* After each attempt. */
+    void (*attempted)(void *self, const struct evd_mail *mail, const struct evd_smtp_reply *reply);
     /* Messages that are not stored, sent before notices and retried from memory. Both may be NULL. */
     bool (*next_message)(void *self, struct evd_message *ret_message);
-    void (*message_attempted)(void *self, enum evd_mail_result result, const char *error, long status);
+    void (*message_attempted)(void *self, enum evd_mail_result result, const struct evd_smtp_reply *reply);
     void *self;
 };
 

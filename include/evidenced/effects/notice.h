@@ -37,6 +37,9 @@ void evd_notify_message(struct evd_call *call, const struct evd_study_message *m
 /** Notify the other administrators that the caller has joined under the name of another member. */
 void evd_notify_namesake(struct evd_call *call);
 
+/** Notify a member that the caller has changed their roles to these, of which there is at least one. */
+void evd_notify_roles(struct evd_call *call, evd_uuid member, struct evd_texts roles);
+
 /** Notify its uploader that the caller has flagged this file as another paper. */
 void evd_notify_flagged_file(struct evd_call *call, const struct evd_study_file *file);
 

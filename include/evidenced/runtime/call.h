@@ -127,6 +127,7 @@ struct evd_temporary_space {
 struct evd_call_effects {
     struct evd_uuid_map *written;
     struct evd_progress_batch *progress;
+    struct evd_link_mail *mail;                  /* sent if the call succeeds */
     bool is_audited;                             /* although the command is not an administrative one */
     void (*flush)(struct evd_call *call);        /* called after derive; may be NULL */
     unsigned answered_readings, failed_readings; /* of a model, for the metrics */
@@ -140,7 +141,6 @@ struct evd_call_sign_in {
     struct evd_text cookie;     /* of an anonymous command; empty: none */
     evd_uuid session;           /* the token's, which must be live; nil: none, or the command needs none */
     struct evd_text new_cookie; /* set by derive; sent if the call succeeds */
-    struct evd_link_mail *mail; /* set by derive; sent if the call succeeds */
     evd_uuid client;            /* the network address of an anonymous command */
 };
 
@@ -160,6 +160,7 @@ struct evd_call {
     bool is_background;            /* a job or a hidden operation: passes no crash points */
     bool approved;                 /* runs as an approved change request, so a Completed stage does not refuse it */
     bool was_requested_with_token; /* that change request was sent with a personal token */
+    bool mails_invitations;        /* there is a mail server, and the console's URL is known */
     bool sends_mail;               /* this and the next two: only for a command that `uses_profile` */
     struct evd_text email;         /* from the token; empty: it has no usable address */
     struct evd_text name;          /* from the token */

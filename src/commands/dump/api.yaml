@@ -20,9 +20,10 @@ operations:
     summary: Load the next block of a project dump
     audit: Loaded the project from a complete copy
     description: |
-      For the operator. Send the dump's blocks in order; the project appears with the last. Repeating a block changes nothing.
+      For the operator and server administrators. Send the dump's blocks in order; the project appears with the last. Repeating a block changes nothing.
       `InUse` if the project exists or another dump of it is partly loaded, and `Fenced` while it is being erased.
     query:
+      dryRun: "`true`: loads nothing. The last block, which may be sent first, then gives a `preview`."
       keepMembers: "With the last block: members keep their roles. `Refused` for the id that older local installations share, unless `member` names it."
       member: "With the last block: `OLD=NEW` links an account to a member, who keeps their roles. `OLD=none` leaves the member unlinked."
     request: EVDDUMP…
@@ -31,4 +32,16 @@ operations:
 types:
   load_receipt:
     description: The progress of loading a dump.
-    members: {projectId: The project in the dump., blocks: "How many are loaded, which is the number of the next one.", finished: The project now exists.}
+    members: {projectId: The project in the dump., blocks: "How many are loaded, which is the number of the next one.", finished: The project now exists., preview: Only in a dry run of the last block.}
+  dump_preview:
+    description: The project in a dump.
+    members: {name: Its name., members: Those who have a role.}
+  dumped_member:
+    description: A member in a dump.
+    members:
+      id: The id that `member` takes.
+      name: Their name in the dump.
+      roles: Their roles in the dump.
+      accountId: The account on this server that signs in as the member, unless `member` names another. Absent if there is none.
+      sharedId: Older local installations share this id, so `member` must name it.
+    names: {roles: role}

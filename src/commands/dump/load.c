@@ -3,6 +3,7 @@
  * and has a deletion record, so no request or job touches it. commands/deletion erases an abandoned load.
  */
 #include "commands/dump/people.h"
+#include "commands/person/account.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/runtime/blinding.h"
 #include "evidenced/runtime/copy.h"
@@ -16,6 +17,7 @@ static const struct evd_parameter member_links = {
     .name = "member", .kind = EVD_PARAMETER_TEXT, .max_count = EVD_LOAD_LINKS};
 
 struct loading {
+    struct evd_account_state caller; /* not read for the operator */
     enum evd_dump_fault fault;
     struct evd_dump_block block;
     const struct evd_record **existing; /* parallel to the block's records */
@@ -25,13 +27,11 @@ struct loading {
     struct evd_loaded_people people;
 };
 
-static struct evd_outcome load_parse(struct evd_call *call) {
-    return evd_outcome_of(call->is_operator ? EVD_OK : EVD_NOT_FOUND);
-}
-
 static void load_read(struct evd_call *call) {
     struct loading *state = EVD_CALL_STATE(call, loading);
     const struct evd_dump_block *block = &state->block;
+    if (!call->is_operator) evd_account_read(&state->caller, call, call->caller);
+    if (evd_account_refuse_unless_server_admin(&state->caller, call).code != EVD_OK) return;
     state->fault = evd_dump_block_read(call->body, evd_call_arena(call), &state->block);
     if (state->fault != EVD_DUMP_SOUND) return;
     EVD_WANT(call, PROJECT, call->ids.project, &state->project);
@@ -46,7 +46,10 @@ static void load_read(struct evd_call *call) {
                                             .keeps_roles = evd_call_argument(call, &keep_members).number != 0,
                                             .is_always_strict = evd_call_is_always_strict(call),
                                             .now_ms = call->now_ms};
-    if (block->is_last) evd_loaded_people_read(&state->people, call, block, &members);
+    if (block->is_last && call->options.dry_run)
+        evd_loaded_people_preview_read(&state->people, call, block);
+    else if (block->is_last)
+        evd_loaded_people_read(&state->people, call, block, &members);
 }
 
 static struct evd_text digest_of(const struct evd_dump_position *position) {
@@ -84,15 +87,18 @@ static struct evd_outcome refusal(enum evd_outcome_code code, const char *detail
 static struct evd_outcome load_refuse(struct evd_call *call) {
     const struct loading *state = call->state;
     const struct evd_dump_position *position = &state->block.position;
+    const struct evd_outcome access = evd_account_refuse_unless_server_admin(&state->caller, call);
+    if (access.code != EVD_OK) return access;
     if (state->fault != EVD_DUMP_SOUND) return refusal(EVD_MALFORMED, evd_dump_fault_sentence(state->fault));
     if (position->level > evd_call_level(call)) return evd_call_require_level(call, position->level);
     if (!evd_uuid_equal(position->project, call->ids.project))
         return refusal(EVD_MALFORMED, "This is a dump of another project.");
-    if (is_repeated(state)) return evd_ok();
+    if (is_repeated(state) && !call->options.dry_run) return evd_ok();
     if (state->project != NULL)
         return refusal(EVD_IN_USE, "This project already exists here. To replace it, archive and delete it first.");
     if (state->deletion != NULL && state->deletion->finished_at == 0)
         return refusal(EVD_FENCED, "This project is still being erased. Try again in a moment.");
+    if (call->options.dry_run) return evd_ok();
     if (position->number == 0 && is_under_way(state->load))
         return refusal(EVD_IN_USE, "Another dump of this project is partly loaded. Load that again, or erase it with "
                                    "`evidencectl project delete`.");
@@ -165,8 +171,19 @@ static struct evd_project_load load_block(struct evd_call *call, const struct lo
     return load;
 }
 
+static void preview(struct evd_call *call, const struct loading *state) {
+    struct evd_load_receipt receipt = {.project = call->ids.project};
+    if (state->block.is_last) receipt.preview = evd_loaded_people_preview(&state->people, call, &state->block);
+    call->takes_nothing_away = true;
+    evd_call_receipt(call, &evd_type_load_receipt, &receipt);
+}
+
 static void load_derive(struct evd_call *call) {
     const struct loading *state = call->state;
+    if (call->options.dry_run) {
+        preview(call, state);
+        return;
+    }
     const struct evd_project_load load = is_repeated(state) ? *state->load : load_block(call, state);
     const struct evd_load_receipt receipt = {
         .project = call->ids.project, .blocks = load.blocks, .is_finished = load.is_finished};
@@ -180,7 +197,7 @@ const struct evd_command evd_command_load_project = {
     .path = "/v1/operator/projects/{project}/dump-blocks",
     .commit = EVD_COMMIT_SWAP,
     .scope = EVD_WRITES_DEFINITIONS,
-    .query = EVD_QUERY(&keep_members, &member_links),
+    .query = EVD_QUERY(&evd_parameter_dry_run, &keep_members, &member_links),
     .references = true,
     .outside = true,
     .operator_may = true,
@@ -189,7 +206,6 @@ const struct evd_command evd_command_load_project = {
     .arena_bytes = EVD_DUMP_ARENA_BYTES,
     .answer = &evd_type_load_receipt,
     .outcomes = EVD_OUTCOMES(EVD_IN_USE, EVD_FENCED),
-    .parse = load_parse,
     .read = load_read,
     .refuse = load_refuse,
     .derive = load_derive,

@@ -22,6 +22,44 @@ void evd_loaded_people_read(struct evd_loaded_people *people, struct evd_call *c
     }
 }
 
+static bool is_erased(const struct evd_person *person) {
+    return person != NULL && person->erased_at != 0;
+}
+
+void evd_loaded_people_preview_read(struct evd_loaded_people *people, struct evd_call *call,
+                                    const struct evd_dump_block *block) {
+    people->member_count = evd_dump_block_members(block, evd_call_arena(call), &people->members);
+    people->stored = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_stored_people, people->member_count);
+    for (size_t i = 0; i < people->member_count; i++) {
+        EVD_WANT(call, PERSON, evd_member_account(people->members[i]), &people->stored[i].of_account);
+        EVD_WANT(call, PERSON, evd_member_original_person(people->members[i]), &people->stored[i].original);
+        EVD_WANT(call, ACCOUNT, evd_member_account(people->members[i]), &people->stored[i].account);
+    }
+}
+
+struct evd_dump_preview *evd_loaded_people_preview(const struct evd_loaded_people *people, struct evd_call *call,
+                                                   const struct evd_dump_block *block) {
+    const struct evd_project *project = evd_dump_block_find(block, EVD_IN_PROJECT, call->ids.project);
+    assert(project != NULL); /* a sound last block has it */
+    struct evd_dump_preview *preview = EVD_NEW(evd_call_arena(call), struct evd_dump_preview);
+    preview->name = project->name;
+    preview->members.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_dumped_member, people->member_count);
+    for (size_t i = 0; i < people->member_count; i++) {
+        const struct evd_membership *member = people->members[i];
+        const struct evd_stored_people *stored = &people->stored[i];
+        if (member->roles.count == 0) continue;
+        const struct evd_person *dumped = evd_dump_block_find(block, EVD_IN_PERSON, member->investigator);
+        struct evd_dumped_member *view = &preview->members.items[preview->members.count++];
+        *view = (struct evd_dumped_member){.id = member->investigator,
+                                           .roles = member->roles,
+                                           .has_shared_id = evd_account_is_shared(evd_member_account(member))};
+        if (dumped != NULL && !is_erased(stored->of_account) && !is_erased(stored->original)) view->name = dumped->name;
+        if (!view->has_shared_id && evd_account_is_known(stored->account, stored->of_account))
+            view->account = evd_member_account(member);
+    }
+    return preview;
+}
+
 /* One member's account may have another member's id, and a commit writes each record once. */
 struct changes {
     struct evd_uuid_map by_id;
@@ -40,7 +78,7 @@ static struct evd_person *change(struct changes *changes, evd_uuid id, const str
 
 /* A name that this service knows stays as it is, and an old dump undoes no erasure. */
 static bool takes_name(const struct evd_stored_people *stored) {
-    if (stored->of_account != NULL && stored->of_account->erased_at != 0) return false;
+    if (is_erased(stored->of_account)) return false;
     return stored->original == NULL || (stored->original->name.size_bytes == 0 && stored->original->erased_at == 0);
 }
 

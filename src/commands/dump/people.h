@@ -10,13 +10,20 @@ struct evd_loaded_people {
     size_t member_count;
     struct evd_stored_people {
         const struct evd_person *of_account, *original;
-    } * stored;                 /* parallel to `members` */
-    struct evd_outcome outcome; /* of evd_members_load */
+        const struct evd_account *account; /* only in a dry run */
+    } * stored;                            /* parallel to `members` */
+    struct evd_outcome outcome;            /* of evd_members_load */
 };
 
 /** Changes the block's memberships in place. */
 void evd_loaded_people_read(struct evd_loaded_people *people, struct evd_call *call, const struct evd_dump_block *block,
                             const struct evd_member_load *load);
+
+/** For a dry run: reads the members' accounts, and changes no membership. */
+void evd_loaded_people_preview_read(struct evd_loaded_people *people, struct evd_call *call,
+                                    const struct evd_dump_block *block);
+struct evd_dump_preview *evd_loaded_people_preview(const struct evd_loaded_people *people, struct evd_call *call,
+                                                   const struct evd_dump_block *block);
 
 /** Writes the names and each account's entry for the project, but not the memberships. */
 void evd_loaded_people_write(const struct evd_loaded_people *people, struct evd_call *call,

@@ -133,8 +133,9 @@ types:
     members: {untouched: No saved session., inProgress: Below the target., ready: The target of qualifying sessions is met.}
   reviewer_progress:
     description: One reviewer's work. Where strict blinding hides votes from the caller, a colleague's other counts leave out the studies that are Pending.
-    members: {screened: "All votes that count.", hiddenVotes: Those that `included` and `excluded` leave out., included: Votes to include., excluded: Votes to exclude., incomplete: Sessions saved but not completed., completed: Completed sessions that count., needsUpdating: Votes and completed sessions that stopped counting after a publication.}
+    members: {screened: "All votes that count.", hiddenVotes: Those that `included` and `excluded` leave out., included: Votes to include., excluded: Votes to exclude., incomplete: Sessions saved but not completed., completed: Completed sessions that count., takenOver: Studies whose additions the reviewer completed as a successor., toTakeOver: "Those that the successor still owes, without the `incomplete` ones.", needsUpdating: Votes and completed sessions that stopped counting after a publication.}
   notice_view:
+    names: {roles: role}
     description: Something that concerns the caller.
     members:
       id: The notice's id.
@@ -144,6 +145,7 @@ types:
       reminder: With `workloadChanged`. An administrator reminds the caller of open work.
       flaggedFile: With `workloadChanged`. A colleague flagged the file `subjectId`, which the caller attached, as another paper. It is resolved once the file is confirmed or deleted.
       discussion: With `workloadChanged`. The message `subjectId` was written in the discussion of the study in `studyId`.
+      roles: With `workloadChanged`. The caller's roles were changed to these.
       namesake: With `workloadChanged`, for administrators. The person in `subjectId` joined under the name of another member.
       retraction: With `workloadChanged`, for administrators. The server's list of retractions names the study in `studyId`, which the review has included.
       consensus: With `workloadChanged`. A colleague recorded or reopened a consensus on the caller's vote or extraction, in the stage `subjectId`.
@@ -176,4 +178,4 @@ types:
     members: {enabled: Whether to mail notices.}
   mail_preference:
     description: A person's mail preference.
-    members: {available: The service has a mail server., enabled: The person wants mail., address: Where it goes.}
+    members: {available: The service has a mail server., enabled: The person wants mail., address: Where it goes., sendsInvitations: CreateInvitation takes an `address`.}

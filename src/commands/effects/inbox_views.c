@@ -72,6 +72,7 @@ static void inbox_derive(struct evd_call *call) {
                                                        .is_discussion = item->content->is_discussion,
                                                        .is_namesake = item->content->is_namesake,
                                                        .is_retraction = item->content->is_retraction,
+                                                       .roles = item->content->roles,
                                                        .consensus = item->content->consensus,
                                                        .subject = item->content->subject,
                                                        .study = item->content->study,

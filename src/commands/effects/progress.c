@@ -56,6 +56,8 @@ static struct evd_reviewer_progress show_reviewer(const struct evd_call *call, c
                                           .incomplete = row->incomplete,
                                           .completed = row->completed,
                                           .needs_updating = row->needs_updating,
+                                          .taken_over = row->taken_over,
+                                          .to_take_over = row->to_take_over,
                                           .screened = evd_blinding_is_strict(call->membership) ? screened : 0,
                                           .hidden_votes = row->hidden_votes};
 }

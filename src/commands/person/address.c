@@ -1,33 +1,35 @@
 /* The address that sign-in links are mailed to: setting, confirming and removing it, and requesting a link. */
-#include "commands/person/account.h"
+#include "commands/person/address.h"
+
 #include "evidenced/commands/sign_in.h"
 #include "evidenced/domain/people/notice.h"
+#include "evidenced/effects/link_mail.h"
 #include "evidenced/runtime/job.h"
 
-#include <assert.h>
-
-static_assert((int)EVD_LINK_ADDRESS_BYTES == (int)EVD_MAIL_ADDRESS_BYTES, "a queued mail holds any address");
-
-static void copy_text(struct evd_text text, char *to, size_t capacity_bytes) {
-    assert(text.size_bytes < capacity_bytes);
-    memcpy(to, text.bytes, text.size_bytes);
-    to[text.size_bytes] = '\0';
-}
-
-static void send_after_commit(struct evd_call *call, struct evd_text address, struct evd_text url) {
-    struct evd_link_mail *mail = call->sign_in.mail = EVD_NEW(evd_call_arena(call), struct evd_link_mail);
-    copy_text(address, mail->address, sizeof mail->address);
-    copy_text(url, mail->url, sizeof mail->url);
-}
-
-static struct evd_outcome address_parse(struct evd_call *call) {
-    const struct evd_address_request *request = call->request;
+struct evd_outcome evd_address_refuse(const struct evd_call *call, struct evd_text address) {
     if (!call->sends_mail)
         return evd_refused(EVD_REASON_NOT_YET_AVAILABLE, EVD_TEXT("The operator has not configured a mail server."));
-    if (evd_mail_address_is_valid(request->address)) return evd_ok();
+    return evd_address_refuse_invalid(address);
+}
+
+struct evd_outcome evd_address_refuse_invalid(struct evd_text address) {
+    if (evd_mail_address_is_valid(address)) return evd_ok();
     return (struct evd_outcome){.code = EVD_MALFORMED,
                                 .detail = EVD_TEXT("Enter one plain ASCII address, such as ada@example.org."),
                                 .members = EVD_TEXT("\"pointer\":\"/address\"")};
+}
+
+void evd_address_ask_to_confirm(struct evd_account_state *state, struct evd_call *call, struct evd_text address) {
+    struct evd_text secret = evd_account_new_secret(&state->account, call);
+    (void)evd_account_add(&state->account, EVD_CREDENTIAL_ADDRESS_LINK, evd_secret_digest(secret, address),
+                          call->now_ms);
+    state->person.pending_address = address;
+    (void)evd_link_mail_send(call, EVD_LINK_MAIL_CONFIRMATION, address,
+                             evd_account_link(call, "confirm-address", secret));
+}
+
+static struct evd_outcome address_parse(struct evd_call *call) {
+    return evd_address_refuse(call, ((const struct evd_address_request *)call->request)->address);
 }
 
 static struct evd_outcome set_refuse(struct evd_call *call) {
@@ -35,19 +37,14 @@ static struct evd_outcome set_refuse(struct evd_call *call) {
     struct evd_outcome outcome = evd_account_refuse_without_session(state, call);
     if (outcome.code != EVD_OK || !evd_account_is_full(&state->account, EVD_CREDENTIAL_ADDRESS_LINK)) return outcome;
     return evd_refused(EVD_REASON_ADMISSION,
-                       EVD_TEXT("Three confirmation links were sent in the last 30 minutes. Try again later."));
+                       EVD_TEXT("Three confirmation links were requested in the last 30 minutes. Try again later."));
 }
 
 static void set_derive(struct evd_call *call) {
-    struct evd_text address = ((const struct evd_address_request *)call->request)->address;
     struct evd_account_state *state = call->state;
-    struct evd_text secret = evd_account_new_secret(&state->account, call);
-    (void)evd_account_add(&state->account, EVD_CREDENTIAL_ADDRESS_LINK, evd_secret_digest(secret, address),
-                          call->now_ms);
-    state->person.pending_address = address;
+    evd_address_ask_to_confirm(state, call, ((const struct evd_address_request *)call->request)->address);
     EVD_PUT_RECORD(call, account, &state->account);
     EVD_PUT_RECORD(call, person, &state->person);
-    send_after_commit(call, address, evd_account_link(call, "confirm-address", secret));
     evd_account_respond(state, call);
 }
 
@@ -83,10 +80,8 @@ static void change_address(struct evd_call *call, struct change *state, struct e
     if (!is_same && address.size_bytes > 0) EVD_INSERT_RECORD(call, address_owner, &owner);
     if (person->address.size_bytes > 0 && evd_text_equal(person->address, person->sign_in_address))
         person->address = address;
-    if (!is_same && person->sign_in_address.size_bytes > 0 && call->sends_mail) {
-        send_after_commit(call, person->sign_in_address, EVD_TEXT(""));
-        call->sign_in.mail->is_former_address = true;
-    }
+    if (!is_same && person->sign_in_address.size_bytes > 0 && call->sends_mail)
+        (void)evd_link_mail_send(call, EVD_LINK_MAIL_FORMER_ADDRESS, person->sign_in_address, EVD_TEXT(""));
     person->sign_in_address = address;
     person->pending_address = (struct evd_text){0};
     evd_account_revoke_links(&state->own.account);
@@ -148,7 +143,7 @@ static void request_derive(struct evd_call *call) {
     const struct evd_address_request *request = call->request;
     const struct evd_mail_link_receipt receipt = {.expires_in_minutes =
                                                       evd_credential_lifetime_ms(EVD_CREDENTIAL_MAIL_LINK) / 60000};
-    send_after_commit(call, request->address, EVD_TEXT(""));
+    (void)evd_link_mail_send(call, EVD_LINK_MAIL_SIGN_IN, request->address, EVD_TEXT(""));
     evd_call_receipt(call, &evd_type_mail_link_receipt, &receipt);
 }
 
@@ -186,8 +181,8 @@ static void mail_derive(struct evd_call *call) {
     (void)evd_account_add(&state->account, EVD_CREDENTIAL_MAIL_LINK, evd_secret_digest(secret, EVD_TEXT("")),
                           call->now_ms);
     EVD_PUT_RECORD(call, account, &state->account);
-    copy_text(state->person.sign_in_address, mail->address, sizeof mail->address);
-    copy_text(evd_account_link(call, "sign-in", secret), mail->url, sizeof mail->url);
+    evd_link_mail_copy(state->person.sign_in_address, mail->address, sizeof mail->address);
+    evd_link_mail_copy(evd_account_link(call, "sign-in", secret), mail->url, sizeof mail->url);
 }
 
 const struct evd_command evd_create_mail_link = {EVD_JOB_COMMAND("CreateMailLink"), .read = mail_read,

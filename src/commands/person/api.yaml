@@ -32,13 +32,13 @@ operations:
   ErasePerson:
     tag: People
     summary: Erase a name and address
-    description: Users can erase their own, and the operator anyone's. It removes the sign-in name and password, and ends the person's browser sessions. Work and memberships remain under the id.
+    description: Users can erase their own, and the operator anyone's. It removes the sign-in name and password, and ends the person's browser sessions. Work and memberships remain under the id. The last server administrator cannot erase themselves (`Refused`).
     response: {id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, erasedAt: "2026-03-01T09:31:00.000Z"}
   CreateInvitation:
     tag: People
     summary: Invite a person
     audit: Created an invitation
-    description: Generate the secret and send it to the person with the project's id. The service stores only its hash.
+    description: Generate the secret and send it to the person with the project's id. The service stores only its hash. With an `address` it also tries to mail the link; success does not show that the mail arrived.
     request: {secret: 6f1d2c3b-5a49-4e87-9c06-b5a4d3e2f100, roles: [reviewer]}
     response: {id: 52a1a2a8-0d7c-8b1c-8c5e-1f0a9d3b6e70, roles: [reviewer], state: pending, createdBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, createdAt: "2026-03-01T09:31:00.000Z", expiresAt: "2026-03-08T09:31:00.000Z"}
   ListInvitations:
@@ -115,7 +115,7 @@ operations:
   SetPassword:
     tag: Sign-in
     summary: Set your sign-in name and password
-    description: Needs a token of a live session. Replacing a password ends your other sessions and revokes your unused links.
+    description: Needs a token of a live session. Replacing a password ends your other sessions and revokes your unused links. Replacing a forgotten one also revokes your personal tokens.
     request: {signInName: ada, password: engine notes on bernoulli}
     response: {sessions: [], address: null, pendingAddress: null, signInName: ada, hasPassword: true, needsCurrentPassword: true}
   PreviewSignInLink:
@@ -212,10 +212,11 @@ types:
       roles: At least one role.
       memberId: An `unlinked` member. The account that accepts continues its work. Unless the operator invites, it has no access before ConfirmLink.
       expiresInHours: The default is 168, one week.
+      address: Where to mail the link. It needs `sendsInvitations` in GetMailPreference, and fewer than 50 invitations in the project in the last 24 hours.
     names: {roles: role}
   invitation_view:
     description: An invitation.
-    members: {roles: The roles it grants., state: Its state now., createdBy: Who created it., expiresAt: When it expires., acceptedBy: Who accepted it., requestedBy: "The account that asked to be linked. It waits while the state is `pending`.", declined: That request was declined., memberId: The member that it is for.}
+    members: {roles: The roles it grants., state: Its state now., createdBy: Who created it., expiresAt: When it expires., acceptedBy: Who accepted it., requestedBy: "The account that asked to be linked. It waits while the state is `pending`.", declined: That request was declined., memberId: The member that it is for., address: "Where its link was to be mailed. Only in the list, until the invitation is used or revoked."}
     names: {roles: role}
   link_request_view:
     description: An account's request to continue a member's work.
@@ -261,6 +262,7 @@ types:
       name: The name that colleagues see.
       signInName: "Unique on the server, ignoring case, accents and spaces."
       password: At least 15 characters. Needs `signInName`.
+      address: Gets a link for ConfirmSignInAddress, so that the account can be recovered. With a mail server, the default is `signInName` if that is an address.
       retrySecret: A new random (version 4) UUID that makes the request safe to repeat. Keep it as secret as a password.
       refuseNamesake: True unless given. It fails with the error `namesake` if a member has the same name, because one person with two accounts would count as two reviewers. With false, the administrators get a notice instead.
   invitation_preview_request:

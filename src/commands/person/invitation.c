@@ -1,11 +1,14 @@
 /* Invitations. The client generates the secret, so a retry is safe and no stored receipt contains it. */
 #include "evidenced/domain/people/invitation.h"
+#include "commands/person/address.h"
 #include "commands/person/password_steps.h"
 #include "commands/person/views.h"
 #include "commands/project/members.h"
 #include "evidenced/base/random.h"
+#include "evidenced/effects/link_mail.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/discontinuity.h"
 
 #include <assert.h>
@@ -22,13 +25,59 @@ static evd_uuid id_of(const struct evd_call *call, evd_uuid secret) {
 static void respond(struct evd_call *call, const struct evd_invitation *invitation,
                     const struct evd_invitation_parties *parties) {
     struct evd_invitation_view view = evd_invitation_view_of(invitation, parties, 0, call->now_ms); /* new or revoked */
+    view.address = (struct evd_text){0}; /* the ledger keeps a receipt for good */
     evd_call_receipt(call, &evd_type_invitation_view, &view);
 }
 
 struct creation {
     const struct evd_invitation *existing;
     struct evd_invitation_parties parties;
+    /* Only for an invitation that is mailed. */
+    const struct evd_project *project;
+    const struct evd_person *inviter;
+    const struct evd_invitation *const *newest;
+    size_t newest_count;
 };
+
+static bool is_mailed(const struct evd_invitation_request *request) {
+    return request->address.bytes != NULL;
+}
+
+static void mailing_read(struct creation *state, struct evd_call *call) {
+    const struct evd_scan scan = {.index = EVD_INDEX_invitations, .descending = true, .limit = EVD_INVITATIONS_A_DAY};
+    EVD_WANT(call, PROJECT, call->ids.project, &state->project);
+    evd_reader_want_person(call, call->caller, &state->inviter);
+    evd_reader_fetch(call);
+    evd_reader_scan(call, &scan, &state->newest, &state->newest_count);
+}
+
+static struct evd_outcome mailing_refuse(const struct creation *state, struct evd_call *call) {
+    const struct evd_invitation_request *request = call->request;
+    if (state->project == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (!call->mails_invitations)
+        return evd_refused(EVD_REASON_NOT_YET_AVAILABLE,
+                           EVD_TEXT("This server cannot mail invitations: it needs smtp-server, and sign-in-url or "
+                                    "console-url. Leave out the address, and send the link yourself."));
+    struct evd_outcome outcome = evd_address_refuse_invalid(request->address);
+    if (outcome.code == EVD_OK) outcome = evd_call_require_level(call, EVD_LEVEL_SAFE_DEFAULTS);
+    if (outcome.code == EVD_OK)
+        outcome = evd_invitation_refuse_mailing(state->newest, state->newest_count, call->now_ms);
+    return outcome;
+}
+
+static void mail_invitation(const struct creation *state, struct evd_call *call,
+                            const struct evd_invitation *invitation) {
+    const struct evd_invitation_request *request = call->request;
+    char project[EVD_UUID_TEXT_BYTES + 1], secret[EVD_UUID_TEXT_BYTES + 1];
+    evd_uuid_format(call->ids.project, project);
+    evd_uuid_format(request->secret, secret);
+    struct evd_link_mail *mail =
+        evd_link_mail_send(call, EVD_LINK_MAIL_INVITATION, invitation->address,
+                           evd_text_print(evd_call_arena(call), "#/join/%s/%s", project, secret));
+    if (state->inviter != NULL) evd_link_mail_copy(state->inviter->name, mail->inviter, sizeof mail->inviter);
+    evd_link_mail_copy(state->project->name, mail->project, sizeof mail->project);
+    mail->expires_at_ms = invitation->expires_at;
+}
 
 static void create_read(struct evd_call *call) {
     const struct evd_invitation_request *request = call->request;
@@ -37,6 +86,7 @@ static void create_read(struct evd_call *call) {
     struct creation *state = EVD_CALL_STATE(call, creation);
     EVD_WANT(call, INVITATION, id_of(call, request->secret), &state->existing);
     evd_invitation_parties_read(&state->parties, call, &planned, 1);
+    if (is_mailed(request)) mailing_read(state, call);
 }
 
 static struct evd_outcome create_refuse(struct evd_call *call) {
@@ -55,7 +105,7 @@ static struct evd_outcome create_refuse(struct evd_call *call) {
          !evd_member_awaits_account(member, state->parties.member_account, state->parties.member_person)))
         return evd_refused(EVD_REASON_ADMISSION,
                            EVD_TEXT("This member already has an account here. Only the operator can link another."));
-    return evd_ok();
+    return is_mailed(request) ? mailing_refuse(state, call) : evd_ok();
 }
 
 static void create_derive(struct evd_call *call) {
@@ -64,11 +114,13 @@ static void create_derive(struct evd_call *call) {
     struct evd_invitation invitation = {.base.id = id_of(call, request->secret),
                                         .roles = request->roles,
                                         .member = request->member,
+                                        .address = request->address,
                                         .created_by = call->caller,
                                         .from_operator = call->is_operator,
                                         .created_at = call->now_ms,
                                         .expires_at = call->now_ms + hours * HOUR_MS};
     EVD_INSERT_RECORD(call, invitation, &invitation);
+    if (is_mailed(request)) mail_invitation(call->state, call, &invitation);
     respond(call, &invitation, &((const struct creation *)call->state)->parties);
 }
 
@@ -102,6 +154,7 @@ static struct evd_outcome revoke_refuse(struct evd_call *call) {
 static void revoke_derive(struct evd_call *call) {
     struct evd_invitation *invitation = EVD_CHANGE(call, invitation, call->state);
     if (evd_uuid_is_nil(invitation->revoked_by)) invitation->revoked_by = call->caller;
+    invitation->address = (struct evd_text){0};
     EVD_REPLACE_RECORD(call, invitation, invitation);
     respond(call, invitation, &(struct evd_invitation_parties){0});
 }
@@ -335,7 +388,18 @@ static bool sets_password(const struct evd_sign_up_request *request) {
 }
 
 static struct evd_outcome sign_up_parse(struct evd_call *call) {
-    return sets_password(call->request) ? evd_password_parse(call) : evd_ok();
+    const struct evd_sign_up_request *request = call->request;
+    struct evd_outcome outcome = request->address.bytes == NULL ? evd_ok() : evd_address_refuse(call, request->address);
+    return outcome.code == EVD_OK && sets_password(request) ? evd_password_parse(call) : outcome;
+}
+
+/* Recovery mails only a confirmed address. Its owner is not looked up, so the response is the same for every one. */
+static void ask_to_confirm_address(struct evd_account_state *newcomer, struct evd_call *call) {
+    const struct evd_sign_up_request *request = call->request;
+    const struct evd_text address = request->address.bytes != NULL ? request->address : newcomer->account.sign_in_name;
+    if (call->sends_mail && evd_mail_address_is_valid(address) &&
+        !evd_account_is_full(&newcomer->account, EVD_CREDENTIAL_ADDRESS_LINK))
+        evd_address_ask_to_confirm(newcomer, call, address);
 }
 
 /* An administrator knows the invitation's secret, so only the browser's own retry secret opens the account again. */
@@ -382,12 +446,13 @@ static void sign_up_derive(struct evd_call *call) {
         if (!evd_password_is_hashed(call)) return;
     }
     if (request->name.bytes != NULL) state->newcomer.person.name = evd_text_trim(request->name);
+    if (state->lost_session != NULL) evd_account_end_session(account, state->lost_session); /* and its links */
+    ask_to_confirm_address(&state->newcomer, call);
     if (state->acceptance.links && !state->acceptance.waits)
         state->acceptance.link.person = &state->newcomer.person; /* the link writes it */
-    else if (request->name.bytes != NULL)
+    else if (request->name.bytes != NULL || state->newcomer.person.pending_address.size_bytes > 0)
         EVD_PUT_RECORD(call, person, &state->newcomer.person);
     (void)grant(call, &state->acceptance);
-    if (state->lost_session != NULL) evd_account_end_session(account, state->lost_session);
     evd_account_start_session(account, call,
                               (struct evd_session_terms){.device = request->device, .retry = state->retry});
 }

@@ -63,8 +63,10 @@ const struct evd_command evd_command_set_name = {
 
 static void preference_derive(struct evd_call *call) {
     const struct evd_person *person = call->state;
-    struct evd_mail_preference view = {
-        .available = call->sends_mail, .enabled = person->address.size_bytes > 0, .address = person->address};
+    struct evd_mail_preference view = {.available = call->sends_mail,
+                                       .sends_invitations = call->mails_invitations,
+                                       .enabled = person->address.size_bytes > 0,
+                                       .address = person->address};
     evd_call_receipt(call, &evd_type_mail_preference, &view);
 }
 
@@ -115,7 +117,21 @@ struct erasure {
     const struct evd_address_owner *address_owner;
     const struct evd_name_owner *name_owner;
     const struct evd_person **aliases;
+    bool gives_up_server;                  /* a server administrator erases themselves */
+    const struct evd_account *other_admin; /* then: one who remains, or NULL */
 };
+
+static const struct evd_account *other_admin_read(struct evd_call *call) {
+    enum { USUAL_ADMINS = 16 };
+    const struct evd_value is_admin = {.kind = EVD_VALUE_BOOL, .boolean = true};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_server_admins, .equal = &is_admin, .equal_count = 1, .limit = USUAL_ADMINS};
+    const struct evd_account *const *admins;
+    const size_t count = evd_reader_scan_all(call, scan, &admins);
+    for (size_t i = 0; i < count; i++)
+        if (!evd_uuid_equal(admins[i]->base.id, call->caller) && !evd_account_is_disabled(admins[i])) return admins[i];
+    return NULL;
+}
 
 static void erase_read(struct evd_call *call) {
     struct erasure *state = EVD_CALL_STATE(call, erasure);
@@ -128,11 +144,19 @@ static void erase_read(struct evd_call *call) {
     for (size_t i = 0; i < aliases.count; i++)
         if (!evd_uuids_contain((struct evd_uuids){aliases.items, i}, aliases.items[i]))
             EVD_WANT(call, PERSON, aliases.items[i], &state->aliases[i]);
+    state->gives_up_server =
+        state->holder.account.is_server_admin && evd_uuid_equal(call->ids.investigator, call->caller);
+    if (state->gives_up_server) state->other_admin = other_admin_read(call);
 }
 
 /* The operator gets NotFound for an unknown id, so that a typing error does not pass for an erasure. */
 static struct evd_outcome erase_refuse(struct evd_call *call) {
-    const struct evd_account_state *holder = &((const struct erasure *)call->state)->holder;
+    const struct erasure *state = call->state;
+    const struct evd_account_state *holder = &state->holder;
+    if (state->gives_up_server && state->other_admin == NULL)
+        return evd_refused(EVD_REASON_ADMISSION,
+                           EVD_TEXT("You are this server's last administrator, and erasing would end that. Ask its "
+                                    "operator to name another first, or to erase you."));
     if (evd_uuid_equal(holder->person.base.id, call->caller)) return evd_ok();
     if (!call->is_operator) return evd_outcome_of(EVD_NOT_FOUND);
     if (holder->person.base.version > 0 || holder->account.base.version > 0) return evd_ok();
@@ -169,6 +193,8 @@ static void erase_derive(struct evd_call *call) {
     account->tokens.count = 0;
     account->is_server_admin = false;
     if (account->base.version > 0) EVD_REPLACE_RECORD(call, account, account);
+    /* Written unchanged, so that two administrators who erase themselves at once conflict. */
+    if (state->other_admin != NULL) EVD_REPLACE_RECORD(call, account, EVD_CHANGE(call, account, state->other_admin));
     if (state->address_owner != NULL) EVD_DELETE_RECORD(call, address_owner, state->address_owner);
     if (state->name_owner != NULL) EVD_DELETE_RECORD(call, name_owner, state->name_owner);
     struct evd_erasure_receipt receipt = {.id = person->base.id, .erased_at = person->erased_at};

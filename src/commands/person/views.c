@@ -14,6 +14,7 @@ struct evd_invitation_view evd_invitation_view_of(const struct evd_invitation *i
         .created_at = invitation->created_at,
         .expires_at = invitation->expires_at,
         .member = invitation->member,
+        .address = invitation->address,
         .requested_by = invitation->requested_by,
         .is_declined = invitation->is_declined,
         .accepted_by = invitation->accepted_by};

@@ -5,8 +5,10 @@
 #include "commands/project/members.h"
 #include "commands/project/setup.h"
 #include "evidenced/domain/screening/independence.h"
+#include "evidenced/effects/notice.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/memberships.h"
 #include "evidenced/workflow/protocol_write.h"
 #include "evidenced/workflow/workload.h"
@@ -309,6 +311,8 @@ static void set_derive(struct evd_call *call) {
     const struct evd_membership *membership = evd_member_change_write(state, call, request->roles);
     call->takes_nothing_away = state->before == NULL; /* else an earlier change may still be awaited */
     evd_revocation_write(call, state->revocation);
+    if (evd_member_changes_roles(state->before, request->roles) && evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS)
+        evd_notify_roles(call, state->investigator, request->roles);
     evd_receipt_of_record(call, &membership->base);
 }
 

@@ -19,6 +19,7 @@ static const struct {
     [EVD_CREDENTIAL_MAIL_LINK] = {.most = 3, .lifetime_ms = 30 * MINUTE_MS},
     [EVD_CREDENTIAL_ADDRESS_LINK] = {.most = 3, .lifetime_ms = 30 * MINUTE_MS},
 };
+enum { MOST_ADDED = 2 }; /* by one command: a sign-up adds a session and a link */
 static const int64_t session_limit_ms = 365 * DAY_MS;
 
 evd_uuid evd_secret_investigator(struct evd_text secret) {
@@ -55,7 +56,7 @@ struct evd_account evd_account_current(const struct evd_account *stored, evd_uui
     size_t count = evd_uuid_equal(account.generation, generation) ? account.credentials.count : 0;
     if (!evd_uuid_equal(account.generation, generation)) account.tokens.count = 0;
     account.generation = generation;
-    account.credentials.items = EVD_NEW_ARRAY(arena, struct evd_credential, count + 1);
+    account.credentials.items = EVD_NEW_ARRAY(arena, struct evd_credential, count + MOST_ADDED);
     account.credentials.count = 0;
     for (size_t i = 0; i < count; i++)
         if (now_ms < before[i].expires_at) account.credentials.items[account.credentials.count++] = before[i];

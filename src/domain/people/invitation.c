@@ -7,7 +7,8 @@
 
 #include <assert.h>
 
-#define LINK_REQUEST_MS (INT64_C(30) * 24 * 3600 * 1000)
+#define DAY_MS          (INT64_C(24) * 3600 * 1000)
+#define LINK_REQUEST_MS (30 * DAY_MS)
 
 static bool may_invite(const struct evd_invitation_parties *parties, int64_t created_ms) {
     return evd_authority_has(parties->inviter, EVD_CAN_ADMINISTER) && parties->inviter->linked_at <= created_ms &&
@@ -90,6 +91,14 @@ bool evd_invitation_grant(const struct evd_invitation *invitation, const struct 
     return adds;
 }
 
+struct evd_outcome evd_invitation_refuse_mailing(const struct evd_invitation *const *newest, size_t count,
+                                                 int64_t now_ms) {
+    if (count < EVD_INVITATIONS_A_DAY || now_ms - newest[EVD_INVITATIONS_A_DAY - 1]->created_at >= DAY_MS)
+        return evd_ok();
+    return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This project has made 50 invitations in the last 24 hours. "
+                                                      "Leave out the address, and send the link yourself."));
+}
+
 bool evd_invitation_needs_confirmation(const struct evd_invitation *invitation) {
     return !evd_uuid_is_nil(invitation->member) && !invitation->from_operator;
 }
@@ -99,6 +108,7 @@ void evd_invitation_request_link(struct evd_invitation *invitation, evd_uuid acc
     assert(evd_uuid_is_nil(invitation->requested_by)); /* a confirmation names only the invitation */
     invitation->requested_by = account;
     invitation->requested_at = now_ms;
+    invitation->address = (struct evd_text){0};
     invitation->expires_at = now_ms + LINK_REQUEST_MS;
 }
 

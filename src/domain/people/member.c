@@ -110,3 +110,18 @@ bool evd_account_is_shared(evd_uuid account) {
     const struct evd_text issuer_and_subject[] = {EVD_TEXT("evidenced-demo"), EVD_TEXT("ada")};
     return evd_uuid_equal(account, evd_uuid_derive("investigator", issuer_and_subject, 2));
 }
+
+static bool includes_roles(struct evd_texts all, struct evd_texts some) {
+    for (size_t i = 0; i < some.count; i++) {
+        size_t at = 0;
+        while (at < all.count && !evd_text_equal(all.items[at], some.items[i]))
+            at++;
+        if (at == all.count) return false;
+    }
+    return true;
+}
+
+bool evd_member_changes_roles(const struct evd_membership *member, struct evd_texts roles) {
+    if (member == NULL || member->roles.count == 0 || roles.count == 0) return false;
+    return !includes_roles(member->roles, roles) || !includes_roles(roles, member->roles);
+}

@@ -1,8 +1,11 @@
 #include "evidenced/domain/people/notice.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/base/ascii.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study_label.h"
+
+#include <assert.h>
 
 const char *evd_notice_message(const struct evd_notice_content *content) {
     static const char *const messages[] = {
@@ -30,6 +33,7 @@ const char *evd_notice_message(const struct evd_notice_content *content) {
     if (content->is_arrival) return "New studies have entered a completed stage. Reopen it to review them";
     if (content->is_departure) return "A study has left a completed stage, so its results have changed";
     if (content->is_retraction) return "A study of this review has been retracted. See what its results are without it";
+    if (content->roles.count > 0) return "Your roles in this review have changed";
     if (content->is_reminder) return "A lead of this review reminds you of your open work";
     if (content->is_flagged_file) return "A colleague says that a PDF which you attached is another paper";
     if (content->is_discussion) return "A colleague wrote in the discussion of a study";
@@ -91,4 +95,47 @@ bool evd_mail_address_is_valid(struct evd_text address) {
     }
     return separators == 1 && address.size_bytes <= EVD_MAIL_ADDRESS_BYTES && address.bytes[0] != '@' &&
            address.bytes[address.size_bytes - 1] != '@';
+}
+
+static bool is_letter_at(struct evd_text text, size_t at) {
+    if (at >= text.size_bytes) return false;
+    const char lower = evd_ascii_lower(text.bytes[at]);
+    return lower >= 'a' && lower <= 'z';
+}
+
+/* Not inside a longer run of letters, or the recipient "al" would hide "local". */
+static bool has_name(struct evd_text word, struct evd_text name) {
+    for (size_t at = 0; name.size_bytes > 0 && at + name.size_bytes <= word.size_bytes; at++)
+        if (evd_text_equal_ignoring_case((struct evd_text){word.bytes + at, name.size_bytes}, name) &&
+            (at == 0 || !is_letter_at(word, at - 1)) && !is_letter_at(word, at + name.size_bytes))
+            return true;
+    return false;
+}
+
+static bool is_private(struct evd_text word, struct evd_text local_part) {
+    for (size_t at = 0; at < word.size_bytes; at++) {
+        const unsigned char byte = (unsigned char)word.bytes[at];
+        if (byte == '@' || byte > '~' || (byte == '/' && at > 0 && word.bytes[at - 1] == '#')) return true;
+    }
+    return has_name(word, local_part);
+}
+
+void evd_mail_reply_redact(struct evd_text reply, struct evd_text recipient, size_t capacity_bytes, char *ret_line) {
+    assert(capacity_bytes > 0);
+    struct evd_text local_part = {recipient.bytes, 0};
+    while (local_part.size_bytes < recipient.size_bytes && recipient.bytes[local_part.size_bytes] != '@')
+        local_part.size_bytes++;
+    size_t size_bytes = 0;
+    for (size_t start = 0, end = 0; start < reply.size_bytes; start = ++end) {
+        while (end < reply.size_bytes && (unsigned char)reply.bytes[end] > ' ')
+            end++;
+        struct evd_text word = {reply.bytes + start, end - start};
+        if (word.size_bytes == 0) continue;
+        if (is_private(word, local_part)) word = EVD_TEXT("[hidden]");
+        if (size_bytes + (size_bytes > 0) + word.size_bytes >= capacity_bytes) break;
+        if (size_bytes > 0) ret_line[size_bytes++] = ' ';
+        memcpy(ret_line + size_bytes, word.bytes, word.size_bytes);
+        size_bytes += word.size_bytes;
+    }
+    ret_line[size_bytes] = '\0';
 }

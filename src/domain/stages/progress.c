@@ -15,7 +15,7 @@
 #include "evidenced/records/list.h"
 
 /* Change this name when the counting rules change: every stage is then recounted. */
-static const char counting_rules[] = "stageTotals6";
+static const char counting_rules[] = "stageTotals7";
 
 static struct evd_progress_fact *add_fact(struct evd_progress_entry *entry, evd_uuid scope, evd_uuid reviewer,
                                           enum evd_progress_state state) {
@@ -41,15 +41,18 @@ static void add_form(struct evd_progress_entry *entry, const struct evd_study *s
     fact->is_queried = task->queries.count > 0;
     fact->needs_check = evd_task_needs_check(study, form->form);
     if (task->assignment != NULL) fact->assignee = task->assignment->assignee;
-    if (successor != NULL)
-        add_fact(entry, form->form, successor->reviewer, EVD_COUNTED_UNTOUCHED)->owes_additions = true;
-    else if (task->review != NULL)
+    if (successor != NULL) {
+        struct evd_progress_fact *asked = add_fact(entry, form->form, successor->reviewer, EVD_COUNTED_UNTOUCHED);
+        asked->owes_additions = asked->is_successor = true;
+    } else if (task->review != NULL) {
         fact->requested = task->review->reviewer;
+    }
     for (size_t i = 0; i < form->members.count; i++) {
         const struct evd_summary_member *member = &form->members.items[i];
-        if (successor == NULL || !evd_uuid_equal(successor->reviewer, member->reviewer))
-            add_fact(entry, form->form, member->reviewer, session_state(member))->owes_additions =
-                evd_member_owes_additions(member) || evd_member_is_unfinished_successor(member);
+        if (successor != NULL && evd_uuid_equal(successor->reviewer, member->reviewer)) continue;
+        struct evd_progress_fact *own = add_fact(entry, form->form, member->reviewer, session_state(member));
+        own->owes_additions = evd_member_owes_additions(member) || evd_member_is_unfinished_successor(member);
+        own->is_successor = member->after_seq > 0 && member->state.value == EVD_SESSION_COMPLETED;
     }
 }
 
@@ -121,8 +124,8 @@ static bool facts_equal(const struct evd_progress_fact *a, const struct evd_prog
            evd_uuid_equal(a->reviewer, b->reviewer) && a->needs_vote == b->needs_vote &&
            a->is_adjudicator == b->is_adjudicator && a->is_reconciled == b->is_reconciled &&
            a->is_queried == b->is_queried && a->needs_check == b->needs_check &&
-           a->owes_additions == b->owes_additions && evd_uuid_equal(a->assignee, b->assignee) &&
-           evd_uuid_equal(a->requested, b->requested);
+           a->owes_additions == b->owes_additions && a->is_successor == b->is_successor &&
+           evd_uuid_equal(a->assignee, b->assignee) && evd_uuid_equal(a->requested, b->requested);
 }
 
 bool evd_progress_entries_equal(const struct evd_progress_entry *a, const struct evd_progress_entry *b) {
@@ -336,6 +339,8 @@ static void count_pending(struct evd_pending_totals *totals, const struct evd_pr
     totals->incomplete += sign * (fact->state.value == EVD_COUNTED_STARTED);
     totals->completed += sign * (fact->state.value == EVD_COUNTED_DONE);
     totals->needs_updating += sign * (fact->state.value == EVD_COUNTED_OUTDATED);
+    totals->taken_over += sign * (fact->is_successor && !fact->owes_additions);
+    totals->to_take_over += sign * (fact->is_successor && fact->owes_additions);
 }
 
 void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
@@ -377,6 +382,8 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_ru
         row->incomplete += sign * (fact->state.value == EVD_COUNTED_STARTED);
         row->completed += sign * (fact->state.value == EVD_COUNTED_DONE);
         row->needs_updating += sign * (fact->state.value == EVD_COUNTED_OUTDATED);
+        row->taken_over += sign * (fact->is_successor && !fact->owes_additions);
+        row->to_take_over += sign * (fact->is_successor && fact->owes_additions);
         if (is_pending && !evd_uuid_equal(fact->scope, settings->stage)) count_pending(row->pending, fact, sign);
     }
 }

@@ -24,6 +24,8 @@ static void hide_pending(struct evd_visible_reviewer *row, const struct evd_pend
     row->incomplete -= pending->incomplete;
     row->completed -= pending->completed;
     row->needs_updating -= pending->needs_updating;
+    row->taken_over -= pending->taken_over;
+    row->to_take_over -= pending->to_take_over;
 }
 
 static struct evd_visible_reviewer row_for(const struct evd_totals_viewer *viewer,
@@ -34,12 +36,15 @@ static struct evd_visible_reviewer row_for(const struct evd_totals_viewer *viewe
                                        .excluded = totals->excluded,
                                        .incomplete = totals->incomplete,
                                        .completed = totals->completed,
-                                       .needs_updating = totals->needs_updating};
+                                       .needs_updating = totals->needs_updating,
+                                       .taken_over = totals->taken_over,
+                                       .to_take_over = totals->to_take_over};
     int64_t additions = totals->difference->additions;
     if (!evd_uuid_equal(row.reviewer, viewer->member->investigator)) {
         if (!evd_totals_are_visible(viewer->member, EVD_SLOT_PROFILE, rules->settings->profile))
             hide_pending(&row, totals->pending);
-        if (viewer->hides_sessions) row.incomplete = row.completed = row.needs_updating = additions = 0;
+        if (viewer->hides_sessions)
+            row.incomplete = row.completed = row.needs_updating = row.taken_over = row.to_take_over = additions = 0;
     }
     /* In a stage with both, outdated votes are counted with the outdated forms. */
     if (evd_stage_takes_forms(rules))
@@ -57,7 +62,9 @@ static void add_reviewers(struct evd_visible_totals *visible, const struct evd_t
         const struct evd_reviewer_totals *stored = &totals->reviewers.items[i];
         if (!sees_others && !evd_uuid_equal(stored->reviewer, viewer->member->investigator)) continue;
         const struct evd_visible_reviewer row = row_for(viewer, stored, rules);
-        if (row.hidden_votes + row.included + row.excluded + row.incomplete + row.completed + row.needs_updating > 0)
+        if (row.hidden_votes + row.included + row.excluded + row.incomplete + row.completed + row.needs_updating +
+                row.taken_over + row.to_take_over >
+            0)
             visible->reviewers.items[visible->reviewers.count++] = row;
     }
 }

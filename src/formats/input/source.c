@@ -150,6 +150,7 @@ static bool check_signature(struct evd_source *source) {
         {"\xD0\xCF\x11\xE0",
          "an old Excel (.xls) or password-protected Office file. Save it as XLSX without a password, or as CSV"},
         {"\x1F\x8B", "compressed with gzip. Unpack it first"},
+        {"EVDDUMP\n", "a complete copy of a project. A server administrator can load it on the Server page"},
         {"%PDF-", "a PDF. Export the records as RIS or CSV"},
         {"{\\rtf", "rich text (RTF). Save it as plain text"},
         {"SQLite format", "a reference manager's database. Export the records as RIS or XML"},

@@ -1,16 +1,17 @@
 // The server page and personal tokens.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readdirSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { test } from 'node:test';
 import { Caller } from '../../http/support/caller.js';
 import { Daemon } from '../../http/support/daemon.js';
+import { deleteProject, dump } from '../../http/support/dump.js';
 import { upload } from '../../http/support/full_texts.js';
 import { ctl, dataOf } from '../../http/support/integrity.js';
 import { Review } from '../../http/support/review.js';
 import { body } from '../../http/support/screening.js';
 import { onMongoDB } from '../../http/support/upgrade.js';
-import { audit, click, clickMore, faults, launch, MARKUP, newProfile, sees, skip } from '../browser.js';
+import { audit, card, click, clickMore, faults, launch, MARKUP, newProfile, sees, skip } from '../browser.js';
 
 test('a colleague uses a token, is signed out, returns by a recovery link and is disabled', { skip }, async (t) => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' }),
@@ -125,3 +126,44 @@ test(
     assert.deepEqual(faults, []);
   },
 );
+
+test('an administrator tells namesakes apart, and loads a complete copy for one of them', { skip }, async (t) => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' });
+  const browser = await launch();
+  t.after(() => browser.close().then(() => daemon.done()));
+  const owner = JSON.parse(ctl(['sign-in-link', '--json', '--control', daemon.control]));
+  ctl(['person', 'grant', owner.investigatorId, 'administrator', '--control', daemon.control]);
+  const review = await Review.ready(daemon, 3);
+  const namesakes = [new Caller(daemon), new Caller(daemon)] as const;
+  for (const kim of namesakes) await body(kim.ask('PUT', '/v1/me', { body: { name: 'Kim Lee' } }));
+  const buffer = readFileSync(dump(review));
+  const ada = await newProfile(browser);
+  await ada.goto(owner.url);
+  await click(ada, 'Sign in');
+  await click(ada, 'Server');
+  for (const { id } of namesakes)
+    await sees(card(ada, 'People').getByRole('listitem').filter({ hasText: 'Kim Lee' }), `Account ${id.slice(0, 8)}`);
+
+  const choose = (bytes: Buffer) =>
+    ada
+      .getByLabel('Complete copy')
+      .setInputFiles({ name: 'a.evdump', mimeType: 'application/octet-stream', buffer: bytes });
+  await choose(Buffer.from('TY  - JOUR'));
+  await sees(ada, 'This is not a complete copy');
+  await choose(buffer.subarray(0, -1));
+  await sees(ada, 'cut short or damaged');
+  await choose(buffer);
+  await sees(ada, 'already exists here');
+  deleteProject(review);
+  await choose(buffer);
+  await click(ada, 'Load the project');
+  await sees(ada, 'or nobody could open it');
+  const [stranger, lead] = namesakes;
+  await card(ada, 'Load a project').getByLabel('Administrator').selectOption(lead.id);
+  await audit(ada, 'server-load');
+  await click(ada, 'Load the project');
+  await sees(ada, 'is loaded. Its administrators');
+  assert.equal((await body(lead.get(`${review.path}/studies`))).items.length, 3);
+  assert.equal((await stranger.get(review.path)).status, 404);
+  assert.deepEqual(faults, []);
+});

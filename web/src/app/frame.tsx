@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { User } from '../components/account/user';
 import { ServerLink } from '../pages/server/server-link';
-import { PasswordPrompt } from '../pages/sign-in/password-prompt';
+import { AccountPrompt } from '../pages/sign-in/account-prompt';
 import { Avatar } from '../ui/avatar';
 import { useWindowEvent } from '../ui/hooks';
 import { Icon } from '../ui/icon';
@@ -55,7 +55,7 @@ export function Frame({ user, children }: { user: User; children: ComponentChild
           <div data-slot="jump" />
           <div class="account-links">
             <ServerLink client={user.client} />
-            <PasswordPrompt client={user.client} />
+            <AccountPrompt client={user.client} />
             <GuideLink>Help</GuideLink>
             <a href="#/account" aria-label={user.me.name ?? 'Account'} title={user.me.name ?? 'Account'}>
               <Avatar name={user.me.name} />

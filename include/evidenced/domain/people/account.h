@@ -23,7 +23,7 @@ int64_t evd_credential_lifetime_ms(enum evd_credential_kind kind);
 
 /**
  * A copy of `stored` (NULL: a new account) without the credentials that have expired or are of another generation. It
- * has room for one evd_account_add. The functions below take such a copy.
+ * has room for two evd_account_add. The functions below take such a copy.
  */
 struct evd_account evd_account_current(const struct evd_account *stored, evd_uuid investigator, evd_uuid generation,
                                        int64_t now_ms, struct evd_arena *arena);

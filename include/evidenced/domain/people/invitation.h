@@ -65,4 +65,13 @@ struct evd_outcome evd_link_requests_refuse_conflict(struct evd_link_requests wa
 bool evd_link_request_may_confirm(const struct evd_invitation *invitation, const struct evd_membership *const *members,
                                   size_t count, evd_uuid account);
 
+enum { EVD_INVITATIONS_A_DAY = 50 };
+
+/**
+ * Refuses to mail an invitation if the project made EVD_INVITATIONS_A_DAY in the last 24 hours, so that a lead cannot
+ * send bulk mail in the server's name. `newest`: the project's invitations, newest first.
+ */
+struct evd_outcome evd_invitation_refuse_mailing(const struct evd_invitation *const *newest, size_t count,
+                                                 int64_t now_ms);
+
 #endif

@@ -53,4 +53,7 @@ void evd_person_remove_alias(struct evd_person *person, const struct evd_members
 /** Is it the id that all old installations of evidenced-local share? That id identifies nobody. */
 bool evd_account_is_shared(evd_uuid account);
 
+/** Does a member stay in the project, but with other roles? Their order does not matter. `member` may be NULL. */
+bool evd_member_changes_roles(const struct evd_membership *member, struct evd_texts roles);
+
 #endif

@@ -20,4 +20,11 @@ bool evd_consensus_notice_is_over(const struct evd_recorded_consensus *consensus
 /** A plain ASCII local@domain, safe in an SMTP command and in a header. */
 bool evd_mail_address_is_valid(struct evd_text address);
 
+/**
+ * A mail server's reply as one line of printable ASCII for the log. A word becomes "[hidden]" if it has an address, a
+ * link with a fragment, which is where our secrets are, or the part of `recipient` before its @. Words that do not
+ * fit into `capacity_bytes`, with the NUL, are left off.
+ */
+void evd_mail_reply_redact(struct evd_text reply, struct evd_text recipient, size_t capacity_bytes, char *ret_line);
+
 #endif

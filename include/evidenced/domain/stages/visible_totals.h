@@ -24,7 +24,8 @@ struct evd_visible_reviewer {
     evd_uuid reviewer;
     int64_t included, excluded, hidden_votes;
     int64_t incomplete, completed, needs_updating;
-    int64_t held_forms; /* that hold a slot without counting, or owe additions */
+    int64_t taken_over, to_take_over; /* additions that a successor has completed, and still owes */
+    int64_t held_forms;               /* that hold a slot without counting, or owe additions */
 };
 
 struct evd_visible_totals {

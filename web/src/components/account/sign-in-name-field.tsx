@@ -1,6 +1,8 @@
 import { Field } from '../../ui/controls';
 
-export function SignInNameField({ isNew, value }: { isNew?: boolean; value?: string }) {
+type Props = { isNew?: boolean; value?: string; onInput?: (name: string) => void };
+
+export function SignInNameField({ isNew, value, onInput }: Props) {
   return (
     <Field label="Sign-in name" hint={isNew ? 'For example, your email address.' : undefined}>
       <input
@@ -10,6 +12,7 @@ export function SignInNameField({ isNew, value }: { isNew?: boolean; value?: str
         autocapitalize="none"
         spellcheck={false}
         defaultValue={value}
+        onInput={(event) => onInput?.(event.currentTarget.value)}
       />
     </Field>
   );

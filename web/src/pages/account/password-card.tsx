@@ -12,6 +12,7 @@ type Props = { client: Client; account: Schemas['AccountView'] };
 
 export function PasswordCard({ client, account }: Props) {
   const [isSaved, setSaved] = useState(false);
+  const replacesForgotten = account.hasPassword && !account.needsCurrentPassword;
   async function save(data: FormData) {
     const request = {
       signInName: textOf(data, 'username'),
@@ -29,7 +30,7 @@ export function PasswordCard({ client, account }: Props) {
         <Form submit={account.hasPassword ? 'Change password' : 'Set password'} onSubmit={save}>
           <p>
             {account.hasPassword
-              ? 'Changing it signs you out on your other devices.'
+              ? `Changing it signs you out on your other devices${replacesForgotten ? ', and revokes your personal tokens' : ''}.`
               : 'With a password, you can continue your work on any device.'}
           </p>
           <SignInNameField isNew={!account.signInName} value={account.signInName} />

@@ -1,20 +1,19 @@
-import { bodyOf, ok } from '../../api/project-api';
+import { bodyOf } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { POLL_MS, useInbox, useNotices } from './use-inbox';
+import { MailButton } from './mail-button';
 import { NoticeLine } from './notice-line';
 import { OpenItems } from './open-items';
 import { resolutionOf } from './notices';
 import { Button } from '../../ui/controls';
-import { useRead } from '../../api/query';
 import { Badge, Card, Page, PagedList } from '../../ui/layout';
-import { tracked, trackedCall } from '../../api/commands';
+import { tracked } from '../../api/commands';
 
 export function InboxPage() {
   const inbox = useInbox();
   const load = useNotices();
   const { api } = useProject(),
-    { notices, reads } = api.client;
-  const mail = useRead(['mail'], async () => ok(await reads.get('/v1/me/mail', {})).value);
+    { notices } = api.client;
   const markRead = (ids: string[]) => notices.markRead(api.project, ids).then(bodyOf);
 
   async function markAllRead() {
@@ -31,11 +30,7 @@ export function InboxPage() {
       title="Inbox"
       actions={
         <>
-          {mail.value?.available && (
-            <Button onClick={() => trackedCall('Change your emails', () => notices.setMail(!mail.value?.enabled))}>
-              {mail.value.enabled ? 'Stop emails' : 'Email me these'}
-            </Button>
-          )}
+          <MailButton client={api.client} />
           <Button disabled={!inbox.value?.unread} onClick={() => tracked('Mark all as read', markAllRead)}>
             Mark all as read
           </Button>

@@ -1,6 +1,7 @@
 // What a notice says, and the page that it leads to.
 import type { OperationView, Schemas } from '@evidenced/client';
 import { count } from '../../rules/format';
+import { ROLES } from '../../rules/roles';
 
 type Notice = Schemas['NoticeView'];
 /** `path` is below the project. */
@@ -48,6 +49,11 @@ export function noticeText(notice: Notice, stages: Schemas['StageView'][], resul
   const name = stages.find(({ id, formId, profileId }) => [id, formId, profileId].includes(notice.subjectId))?.name;
   const stage = name && notice.subjectId ? `“${name}”` : 'A stage';
   if (notice.retraction) return { sentence: 'A study of this review has been retracted', path: 'retractions' };
+  if (notice.roles)
+    return {
+      sentence: `Your roles were changed to: ${notice.roles.map((role) => ROLES[role]).join(', ')}`,
+      path: 'overview',
+    };
   if (notice.reminder) return { sentence: notice.message, path: 'overview' };
   if (notice.flaggedFile) return { sentence: notice.message, path: `studies/${notice.studyId}` };
   if (notice.discussion) return { sentence: notice.message, path: `studies/${notice.studyId}` };

@@ -10,6 +10,9 @@ import { trackedCall } from '../../api/commands';
 export type Person = Schemas['PersonView'] & { isExternal?: boolean };
 type Props = { client: Client; person: Person; isSelf: boolean };
 
+/** Tells people of one name apart. */
+export const handleOf = ({ id, signInName }: Person): string => signInName ?? `Account ${id.slice(0, 8)}`;
+
 function activityOf({ sessions, usedAt, tokens, disabledAt, isExternal }: Person): string {
   if (disabledAt) return `No access since ${dateTime(disabledAt)}`;
   if (isExternal) return 'From an identity provider';
@@ -50,7 +53,7 @@ export function PersonRow({ client, person, isSelf }: Props) {
             {person.canCreateProjects && <Badge tone="good">Can create projects</Badge>}
           </div>
           <small>
-            {person.signInName ?? `Account ${person.id.slice(0, 8)}`} · {activityOf(person)}
+            {handleOf(person)} · {activityOf(person)}
           </small>
         </div>
         <MoreMenu of={name}>

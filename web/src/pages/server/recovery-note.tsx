@@ -12,7 +12,8 @@ export function RecoveryNote({ client, onlyRecent }: { client: Client; onlyRecen
   return (
     <Note>
       {by ? (name ?? 'A server administrator') : 'The server’s operator'} made a recovery link for your account on{' '}
-      {dateTime(at)}. If you did not ask for it, check where you are signed in.
+      {dateTime(at)}.{by && ' That revoked any personal tokens that you had.'} If you did not ask for it, check where
+      you are signed in.
     </Note>
   );
 }

@@ -6,6 +6,7 @@ import { Field } from '../../ui/controls';
 import { Card, Empty, Loaded, Page } from '../../ui/layout';
 import { useRead } from '../../api/query';
 import { LinkRequestsCard } from './link-requests-card';
+import { LoadCard } from './load-card';
 import { PersonRow, type Person } from './person-row';
 import { RetractionsCard } from './retractions-card';
 import { StorageCard } from './storage-card';
@@ -52,6 +53,7 @@ export function ServerPage({ client, me }: User) {
                 {found.length === 0 && <Empty>Nobody matches.</Empty>}
                 {found.length > SHOWN && <Empty>{found.length - SHOWN} more. Type a name to find them.</Empty>}
               </Card>
+              <LoadCard client={client} people={value.people} />
             </>
           ) : (
             <Empty>This page is for the server’s administrators.</Empty>

@@ -28,7 +28,7 @@ export function DumpCard({ title }: { title: string }) {
   return (
     <Card title="Complete copy">
       <p class="muted">
-        One file with every study, vote, answer, draft and PDF. Whoever runs your server can load it, to move the review
+        One file with every study, vote, answer, draft and PDF. A server administrator can load it, to move the review
         or to undo its deletion. It includes blinded and private work, so{' '}
         {archived
           ? 'the audit log shows who downloaded it.'

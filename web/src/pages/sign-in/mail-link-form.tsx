@@ -10,12 +10,13 @@ export function MailLinkForm() {
   }
   return (
     <Form submit="Email me a sign-in link" onSubmit={request} onInput={() => setMinutes(0)}>
-      <Field label="Email address" hint="The one that you confirmed under Account.">
+      <Field label="Email address" hint="One that you have confirmed. Using it as your sign-in name is not enough.">
         <input name="address" type="email" required autocomplete="email" />
       </Field>
       {minutes > 0 && (
-        <Note tone="good">
-          If this address belongs to an account, a link is on its way. It works for {minutes} minutes.
+        <Note>
+          If this address is confirmed for an account, the server will try to send a link, which works for {minutes}{' '}
+          minutes. If none arrives, ask for a recovery link.
         </Note>
       )}
     </Form>

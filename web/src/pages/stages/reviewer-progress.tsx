@@ -22,6 +22,10 @@ const FORMS: Column[] = [
   ['Unfinished', (row) => row.incomplete],
   ['To update', (row) => row.needsUpdating],
 ];
+const TAKEN_OVER: Column[] = [
+  ['Additions taken over', (row) => row.takenOver ?? 0],
+  ['Additions to take over', (row) => row.toTakeOver ?? 0],
+];
 
 /** How much each reviewer has done in a stage, and what of it is hidden. */
 export function ReviewerProgress({ stage, progress: { reviewers, extraction }, members }: Props) {
@@ -31,7 +35,13 @@ export function ReviewerProgress({ stage, progress: { reviewers, extraction }, m
   const hidesAnswers =
     isBlinded && Boolean(extraction?.inProgress) && reviewers.some(({ reviewerId }) => reviewerId !== me);
   const hidden = [hidesVotes && 'votes', hidesAnswers && 'answers'].filter(Boolean).join(' and ');
-  const columns = [...(stage.profileId ? VOTES : []), ...(hidesVotes ? [HIDDEN] : []), ...(stage.formId ? FORMS : [])];
+  const hasSuccessor = reviewers.some(({ takenOver, toTakeOver }) => takenOver || toTakeOver);
+  const columns = [
+    ...(stage.profileId ? VOTES : []),
+    ...(hidesVotes ? [HIDDEN] : []),
+    ...(stage.formId ? FORMS : []),
+    ...(hasSuccessor ? TAKEN_OVER : []),
+  ];
   if (reviewers.length === 0) return null;
   return (
     <>

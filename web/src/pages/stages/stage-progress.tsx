@@ -29,6 +29,12 @@ function sharesOf({ screening, extraction, unopened = 0 }: Progress): Share[][] 
   return [votes ?? [], forms ?? []].map((shares) => shares.filter(([, n]) => n > 0)).filter(({ length }) => length);
 }
 
+function formsOf({ completed, takenOver = 0, toTakeOver = 0 }: Schemas['ReviewerProgress']): string {
+  const forms = count(completed, 'form');
+  const asked = takenOver + toTakeOver;
+  return asked > 0 ? `${forms}, and ${takenOver} of ${asked} as a successor` : forms;
+}
+
 export function StageProgress({ progress, isPilot }: { progress: Progress; isPilot: boolean }) {
   const { me } = useProject();
   const members = useMembers();
@@ -61,7 +67,7 @@ export function StageProgress({ progress, isPilot }: { progress: Progress; isPil
             <li>
               <Avatar name={nameOf(row.reviewerId, members)} />
               <span>{row.reviewerId === me ? 'You' : nameOf(row.reviewerId, members)}</span>{' '}
-              {screening ? count(votesOf(row), 'vote') : count(row.completed, 'form')}
+              {screening ? count(votesOf(row), 'vote') : formsOf(row)}
             </li>
           ))}
         </ul>

@@ -2,6 +2,7 @@ import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { SecretNote } from '../../components/account/secret-note';
+import { useMail } from '../../components/account/use-mail';
 import { createInvitationLink } from '../../components/members/invitation-link';
 import { nameOf, useMembers } from '../../components/members/members';
 import { useLatestOverview } from '../../components/overview/use-overview';
@@ -9,7 +10,7 @@ import { useTeamSizes } from '../../components/members/use-team-sizes';
 import { whatRolesSee } from '../../rules/blinding';
 import { ROLES } from '../../rules/roles';
 import { rolesToInvite } from '../../rules/team-size';
-import { Button } from '../../ui/controls';
+import { Button, Field } from '../../ui/controls';
 import { Card, Loaded } from '../../ui/layout';
 import { InviteePicker, NEWCOMER } from './invitee-picker';
 import { RolePicker } from './role-picker';
@@ -28,7 +29,10 @@ export function InviteCard() {
   const { api, isStrict } = useProject();
   const [chosen, setRoles] = useState<Role[]>();
   const [invitee, setInvitee] = useState<string>();
-  const [link, setLink] = useState<{ url: string; recipient: string; roles: string }>();
+  const [link, setLink] = useState<{ url: string; hint: string }>();
+  const [typed, setTyped] = useState('');
+  const address = typed.trim();
+  const canMail = useMail(api.client).value?.sendsInvitations;
   const members = useMembers();
   const overview = useLatestOverview();
   const sizes = useTeamSizes();
@@ -47,12 +51,16 @@ export function InviteCard() {
   async function invite() {
     setLink(undefined);
     const memberId = returning?.investigatorId;
+    const recipient = memberId ? `${nameOf(memberId, members)} only` : 'one person';
+    const delivery = address
+      ? `The server will try to email it to ${address}. If it does not arrive, send it yourself.`
+      : `Send it to ${recipient}.`;
     setLink({
-      url: await createInvitationLink(api, roles, memberId),
-      recipient: memberId ? `${nameOf(memberId, members)} only` : 'one person',
-      roles: roles.map((role) => ROLES[role]).join(', '),
+      url: await createInvitationLink(api, roles, { memberId, address: address || undefined }),
+      hint: `It gives these roles: ${roles.map((role) => ROLES[role]).join(', ')}. ${delivery} It works once and cannot be shown again.`,
     });
     setInvitee(undefined);
+    setTyped('');
   }
   return (
     <Card title="Invite a colleague">
@@ -72,22 +80,26 @@ export function InviteCard() {
                 </small>
               ))}
               {sight && <small>{sight}</small>}
+              {canMail && (
+                <Field label="Their email address" hint="Optional. Without one, you send the link yourself.">
+                  <input
+                    type="email"
+                    autocomplete="off"
+                    value={typed}
+                    onInput={(event) => setTyped(event.currentTarget.value)}
+                  />
+                </Field>
+              )}
               <div class="row">
                 <Button kind="primary" disabled={roles.length === 0} onClick={invite}>
-                  Create a link
+                  {address ? 'Email the invitation' : 'Create a link'}
                 </Button>
               </div>
             </>
           )
         }
       </Loaded>
-      {link && (
-        <SecretNote
-          label="Invitation link"
-          hint={`It gives these roles: ${link.roles}. Send it to ${link.recipient}. It works once and cannot be shown again.`}
-          secret={link.url}
-        />
-      )}
+      {link && <SecretNote label="Invitation link" hint={link.hint} secret={link.url} />}
     </Card>
   );
 }

@@ -64,8 +64,10 @@ function Member({ member, waits, onLeave, onWithdraw }: MemberProps) {
           <p>
             <small>
               Account linked by{' '}
-              {member.linkedBy ? `an invitation from ${nameOf(member.linkedBy, members)}` : 'the operator'},{' '}
-              {dateTime(member.linkedAt)}
+              {member.linkedBy
+                ? `an invitation from ${nameOf(member.linkedBy, members)}`
+                : 'the operator or a server administrator'}
+              , {dateTime(member.linkedAt)}
             </small>
           </p>
         )}
@@ -126,6 +128,11 @@ function Member({ member, waits, onLeave, onWithdraw }: MemberProps) {
 function stateOf(invitation: Schemas['InvitationView']): string {
   if (invitation.declined) return 'Declined';
   return isWaiting(invitation) ? 'Waiting for confirmation' : words(invitation.state);
+}
+
+function recipientOf({ memberId, address }: Schemas['InvitationView'], members: Schemas['MemberView'][]): string {
+  const names = [memberId && nameOf(memberId, members), address].filter(Boolean);
+  return names.length > 0 ? `For ${names.join(', ')}: ` : '';
 }
 
 export function TeamPage() {
@@ -208,7 +215,7 @@ export function TeamPage() {
                 <p>
                   {invitation.acceptedBy
                     ? `${nameOf(invitation.acceptedBy, members)} joined: `
-                    : invitation.memberId && `For ${nameOf(invitation.memberId, members)}: `}
+                    : recipientOf(invitation, members)}
                   {invitation.roles.map((role) => ROLES[role]).join(', ')}
                 </p>
                 <small>
@@ -217,12 +224,12 @@ export function TeamPage() {
                     : `Created ${dateTime(invitation.createdAt)}`}
                 </small>
               </div>
-              {invitation.state === 'pending' && (
+              {(invitation.state === 'pending' || invitation.address) && (
                 <Button
                   kind="quiet"
                   onClick={() => api.post('/invitations/{invitation}/revoke', { invitation: invitation.id })}
                 >
-                  Revoke
+                  {invitation.state === 'pending' ? 'Revoke' : 'Forget the address'}
                 </Button>
               )}
               <Badge tone={invitation.state === 'accepted' ? 'good' : undefined}>{stateOf(invitation)}</Badge>

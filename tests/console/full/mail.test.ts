@@ -1,0 +1,82 @@
+// Invitations, confirmation and recovery by mail, through a real SMTP server.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Daemon } from '../../http/support/daemon.js';
+import { ctl } from '../../http/support/integrity.js';
+import { startMailServer } from '../../http/support/mail_server.js';
+import { audit, card, click, clickMore, faults, launch, newProfile, sees, skip, visit } from '../browser.js';
+import { fillCredentials } from '../joining.js';
+
+test('a colleague is invited by mail, confirms his address and recovers his account', { skip }, async (t) => {
+  const server = await startMailServer();
+  t.after(() => server.stop());
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback', ...server.options });
+  const browser = await launch();
+  t.after(() => browser.close().then(() => daemon.done()));
+  const mailedLink = async () => /http:\S+/.exec((await server.received()).text)![0];
+  const ada = await newProfile(browser);
+  await ada.goto(ctl(['sign-in-link', '--control', daemon.control]).trim());
+  await click(ada, 'Sign in');
+  await click(ada, 'New project');
+  await ada.getByLabel('Title of the review').fill('Asthma');
+  await ada.getByLabel('Your name').fill('Ada');
+  await click(ada, 'Create project');
+  await visit(ada, 'Team');
+  const team = ada.url();
+  await ada.getByLabel('Their email address').fill('ben@example.org');
+  await click(ada, 'Email the invitation');
+  await sees(ada, 'The server will try to email it to ben@example.org');
+  await sees(card(ada, 'Invitations'), 'For ben@example.org');
+  await audit(ada, 'mail-invitation');
+
+  const ben = await newProfile(browser);
+  await ben.goto(await mailedLink());
+  await ben.getByLabel('Your name').fill('Ben');
+  await fillCredentials(ben, 'ben@example.org');
+  await sees(ben, 'We will ask you by email to confirm this address');
+  await audit(ben, 'mail-sign-up');
+  await click(ben, 'Join the project');
+  await sees(ben, 'Confirm email');
+  await audit(ben, 'mail-unconfirmed');
+  await ben.goto(await mailedLink());
+  await ben.getByRole('button', { name: 'Confirm', exact: true }).click();
+  await sees(ben, 'Sign-in links go to ben@example.org');
+  await ben.getByText('Confirm email').waitFor({ state: 'detached' });
+
+  await ada.reload();
+  await sees(card(ada, 'Invitations'), 'Ben joined');
+  const row = card(ada, 'Members').getByRole('listitem').filter({ hasText: 'Ben' });
+  await clickMore(row, 'Change roles');
+  await row.getByLabel('Observer').check();
+  await click(row, 'Save roles');
+  await row.getByText('Save roles').waitFor({ state: 'detached' });
+  const inbox = team.replace(/team$/, 'inbox');
+  await ben.goto(inbox);
+  await sees(ben, /Your roles were changed to: .*Observer/);
+
+  await ada.goto(inbox);
+  await click(ada, 'Email me these');
+  await ada.getByLabel('Email address').fill('ada@example.org');
+  await click(ada, 'Send a confirmation link');
+  await sees(ada, 'ada@example.org is not confirmed yet');
+  await audit(ada, 'mail-confirm-first');
+  await click(ada, 'Close');
+  await ada.goto(await mailedLink());
+  await ada.getByLabel('Also email me the notices').check();
+  await ada.getByRole('button', { name: 'Confirm', exact: true }).click();
+  await sees(ada, 'Sign-in links go to ada@example.org');
+  await ada.goto(inbox);
+  await sees(ada, 'Stop emails');
+
+  const laptop = await newProfile(browser);
+  await laptop.goto(`${daemon.api}/app/`);
+  await laptop.getByText('Forgot your password').click();
+  await laptop.getByLabel('Email address').fill('ben@example.org');
+  await click(laptop, 'Email me a sign-in link');
+  await sees(laptop, 'the server will try to send a link');
+  await laptop.goto(await mailedLink());
+  await click(laptop, 'Sign in as Ben');
+  await click(laptop, 'Choose a new password');
+  await sees(laptop, 'revokes your personal tokens');
+  assert.deepEqual(faults, []);
+});
