@@ -107,16 +107,17 @@ START_TEST(a_fan_out_survives_restarts_and_a_second_dispatcher) {
     for (unsigned who = 10; who <= CROWD; who++)
         review_roles(&house, who, "['reviewer']");
     review_roles(&house, 1, "['observer']");
+    fan_out(); /* the notice of that role is the only one that person 1 gets */
     notify(0);
     house_restart(&house);
     fan_out();
-    ck_assert(inbox_total() > 0 && inbox_total() <= EVD_INLINE_RECIPIENTS);
+    ck_assert(inbox_total() > 1 && inbox_total() <= 1 + EVD_INLINE_RECIPIENTS);
     house_restart(&house);
     before_next_commit(fan_out);
     run_job(&evd_job_fan_out, 2);
-    ck_assert_uint_eq(inbox_total(), CROWD - 1);
+    ck_assert_uint_eq(inbox_total(), CROWD);
     for (unsigned who = 0; who <= CROWD; who++)
-        ck_assert_int_eq(number_of(request(&evd_command_list_inbox, who, NULL), "unread"), who > 1);
+        ck_assert_int_eq(number_of(request(&evd_command_list_inbox, who, NULL), "unread"), who > 0);
     end();
 }
 END_TEST

@@ -46,7 +46,7 @@ struct evd_text dumping_next_block(struct evd_text *rest) {
 
 enum evd_outcome_code dumping_load_block(struct house *house, evd_uuid project, struct evd_text block) {
     static const struct evd_text yes = EVD_TEXT_INIT("true");
-    static const struct evd_argument keep_members[] = {{.texts = &yes, .count = 1, .number = 1}, {0}};
+    static const struct evd_argument keep_members[] = {{0}, {.texts = &yes, .count = 1, .number = 1}, {0}};
     struct asked *asked = operator_asks(house, &evd_command_load_project, project, evd_uuid_nil());
     asked_call(asked)->arguments = keep_members;
     asked_call(asked)->body = block;

@@ -21,7 +21,7 @@ const hasMagic = (header: DataView) =>
 /** Reads only the blocks' headers, so a large file is never in memory. */
 export async function readDump(file: Blob): Promise<Dump> {
   const blocks: Blob[] = [];
-  for (let offset = 0; ; ) {
+  for (let offset = 0; ;) {
     const header = new DataView(await file.slice(offset, offset + HEADER_BYTES).arrayBuffer());
     if (offset === 0 && !hasMagic(header))
       throw new Error('This is not a complete copy of a project. Its lead can download one under Settings.');

@@ -26,7 +26,7 @@ export function LoadCard({ client, people }: { client: Client; people: Person[] 
   }
   async function sendBlocks({ project, blocks }: Dump, member: string[]) {
     // After an interruption, the first receipt says where to continue.
-    for (let next = 0; next < blocks.length; ) {
+    for (let next = 0; next < blocks.length;) {
       setProgress(`Loading: ${Math.floor((100 * next) / blocks.length)} %`);
       const response = await client.server.loadDumpBlock(project, blocks[next]!, { keepMembers: true, member });
       next = bodyOf<Schemas['LoadReceipt']>(response).blocks;
