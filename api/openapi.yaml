@@ -3444,7 +3444,8 @@ paths:
         - People
       summary: Erase a name and address
       description: Users can erase their own, and the operator anyone's. It removes the sign-in name and password, and ends
-        the person's browser sessions. Work and memberships remain under the id.
+        the person's browser sessions. Work and memberships remain under the id. The last server administrator cannot
+        erase themselves (`Refused`).
       parameters:
         - $ref: "#/components/parameters/Investigator"
       responses:
@@ -3502,7 +3503,7 @@ paths:
         - People
       summary: Invite a person
       description: |-
-        Generate the secret and send it to the person with the project's id. The service stores only its hash.
+        Generate the secret and send it to the person with the project's id. The service stores only its hash. With an `address` it also tries to mail the link; success does not show that the mail arrived.
 
         Needs the role `admin`. The body has at most 64 KiB.
       parameters:
@@ -4473,7 +4474,7 @@ paths:
         - Sign-in
       summary: Set your sign-in name and password
       description: |-
-        Needs a token of a live session. Replacing a password ends your other sessions and revokes your unused links.
+        Needs a token of a live session. Replacing a password ends your other sessions and revokes your unused links. Replacing a forgotten one also revokes your personal tokens.
 
         The body has at most 4 KiB.
       parameters: []
@@ -29399,12 +29400,13 @@ paths:
         - Projects
       summary: Load the next block of a project dump
       description: |-
-        For the operator. Send the dump's blocks in order; the project appears with the last. Repeating a block changes nothing.
+        For the operator and server administrators. Send the dump's blocks in order; the project appears with the last. Repeating a block changes nothing.
         `InUse` if the project exists or another dump of it is partly loaded, and `Fenced` while it is being erased.
 
         The body has at most 17 MiB.
       parameters:
         - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/DryRun"
         - name: keepMembers
           in: query
           description: "With the last block: members keep their roles. `Refused` for the id that older local installations share,
@@ -46491,6 +46493,54 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: Draining
           retryable: true
+    DumpPreview:
+      type: object
+      description: The project in a dump.
+      required:
+        - name
+        - members
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        members:
+          type: array
+          maxItems: 2000
+          items:
+            $ref: "#/components/schemas/DumpedMember"
+          description: Those who have a role.
+    DumpedMember:
+      type: object
+      description: A member in a dump.
+      required:
+        - id
+        - roles
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The id that `member` takes.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Their name in the dump.
+        roles:
+          type: array
+          maxItems: 5
+          items:
+            $ref: "#/components/schemas/Role"
+          description: Their roles in the dump.
+        accountId:
+          type: string
+          format: uuid
+          description: The account on this server that signs in as the member, unless `member` names another. Absent if there is
+            none.
+        sharedId:
+          type: boolean
+          description: Older local installations share this id, so `member` must name it.
     DuplicateCounts:
       type: object
       description: What a duplicate search did.
@@ -52545,6 +52595,14 @@ components:
           format: uuid
           description: An `unlinked` member. The account that accepts continues its work. Unless the operator invites, it has no
             access before ConfirmLink.
+        address:
+          type:
+            - string
+            - "null"
+          maxLength: 254
+          x-max-bytes: 254
+          description: Where to mail the link. It needs `sendsInvitations` in GetMailPreference, and fewer than 50 invitations in
+            the project in the last 24 hours.
       additionalProperties: false
     InvitationState:
       type: string
@@ -52606,6 +52664,11 @@ components:
         declined:
           type: boolean
           description: That request was declined.
+        address:
+          type: string
+          maxLength: 254
+          x-max-bytes: 254
+          description: Where its link was to be mailed. Only in the list, until the invitation is used or revoked.
     JoinReceipt:
       type: object
       description: The project that the caller joined.
@@ -53223,11 +53286,14 @@ components:
         blocks:
           type: integer
           format: int64
-          minimum: 1
+          minimum: 0
           description: How many are loaded, which is the number of the next one.
         finished:
           type: boolean
           description: The project now exists.
+        preview:
+          $ref: "#/components/schemas/DumpPreview"
+          description: Only in a dry run of the last block.
     LoadRecipesView:
       type: object
       description: How a load read its table of results.
@@ -53687,6 +53753,9 @@ components:
           maxLength: 254
           x-max-bytes: 254
           description: Where it goes.
+        sendsInvitations:
+          type: boolean
+          description: CreateInvitation takes an `address`.
     MailPreferenceRequest:
       type: object
       description: A new mail preference.
@@ -55579,6 +55648,12 @@ components:
           type: boolean
           description: With `workloadChanged`, for administrators. The server's list of retractions names the study in `studyId`,
             which the review has included.
+        roles:
+          type: array
+          maxItems: 5
+          items:
+            $ref: "#/components/schemas/Role"
+          description: With `workloadChanged`. The caller's roles were changed to these.
         consensus:
           $ref: "#/components/schemas/RecordedConsensus"
           description: With `workloadChanged`. A colleague recorded or reopened a consensus on the caller's vote or extraction, in
@@ -63142,6 +63217,14 @@ components:
           type: integer
           format: int64
           description: Votes and completed sessions that stopped counting after a publication.
+        takenOver:
+          type: integer
+          format: int64
+          description: Studies whose additions the reviewer completed as a successor.
+        toTakeOver:
+          type: integer
+          format: int64
+          description: Those that the successor still owes, without the `incomplete` ones.
         screened:
           type: integer
           format: int64
@@ -65131,6 +65214,14 @@ components:
           maxLength: 512
           x-max-bytes: 512
           description: At least 15 characters. Needs `signInName`.
+        address:
+          type:
+            - string
+            - "null"
+          maxLength: 254
+          x-max-bytes: 254
+          description: Gets a link for ConfirmSignInAddress, so that the account can be recovered. With a mail server, the default
+            is `signInName` if that is an address.
         retrySecret:
           type:
             - string
