@@ -107,7 +107,7 @@ const rights: [Role[], string[]][] = [
     'listResultsNotPooled', 'exportNotPooledCsv', 'exportNotPooledXlsx',
   ]],
   [['admin', 'reconciler'], ['listGradeTables', 'createGradeTable', 'updateGradeTable', 'deleteGradeTable', 'rateCertainty', 'confirmRating', 'withdrawRating', 'getSummaryOfFindings']],
-  [['admin', 'reconciler'], ['listSyntheses', 'createSynthesis', 'updateSynthesis', 'deleteSynthesis', 'uploadOutsideFigure', 'getSynthesisResult', 'exportSynthesisTable', 'exportSynthesisFigure']],
+  [['admin', 'reconciler'], ['listSyntheses', 'createSynthesis', 'updateSynthesis', 'deleteSynthesis', 'uploadOutsideFigure', 'getSynthesisResult', 'exportSynthesisTable', 'exportSynthesisFigure', 'uploadScriptFile', 'previewRun', 'exportScriptFolder', 'exportRunFile']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getProtocol']],
   [['admin'], ['setProtocol', 'describeSearch', 'explainAmendment', 'markProtocol', 'withdrawProtocolMark', 'confirmAmendments']],
   [['admin', 'reconciler'], ['getProtocolHistory']],

@@ -12,6 +12,7 @@ import { Screening } from './support/screening.js';
 import { startRun } from './support/second_reading.js';
 import { until } from './locks/cluster.js';
 import { readdirSync } from 'node:fs';
+import { OwnScript } from './support/scripts.js';
 
 let daemon: Daemon, review: Review, ada: Caller;
 before(async () => {
@@ -168,7 +169,14 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
     const other = await another();
     return `${other.path}/model-runs/${await startRun(await Screening.add(other, { criteria: 'Trials', agreement: { mode: 'single' } }))}`;
   };
+  async function ownScript() {
+    const script = await OwnScript.create(measured, { inputs: [{ name: 'results', export: 'results', formId: measured.form }] });
+    await script.run({ 'scripts/model.R': 'fit <- 1\n', 'values.csv': 'term,estimate\nPain,1\n' });
+    return script;
+  }
   const prepared: Record<string, () => Promise<string>> = {
+    exportScriptFolder: async () => `${(await ownScript()).path}/folder.zip`,
+    exportRunFile: async () => `${(await ownScript()).path}/file?path=scripts/model.R`,
     getModelRun: modelRun,
     listModelQuestions: async () => `${await modelRun()}/questions`,
     getGold: () => someGold(review, anna),

@@ -68,6 +68,8 @@ const REQUESTS: Record<string, Requests> = {
   previewProjectImport: () => [
     { path: '/v1/project-imports/preview', file: 'Study,event.e,n.e,event.c,n.c\nLund,1,9,2,9\n' },
   ],
+  // It reads only uploaded files and final answers, and these histories have no script.
+  previewRun: () => [{ path: `/syntheses/${secret.secret}/run-preview`, body: { files: [] } }],
   previewJoin: () => [{ path: '/join/preview', body: secret }],
   previewInvitation: () => [{ path: '/sign-up/preview', body: secret }],
   previewSignInLink: () => [{ path: '/v1/sign-in/preview', body: secret }],
