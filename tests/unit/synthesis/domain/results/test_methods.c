@@ -92,7 +92,7 @@ START_TEST(a_reviewers_correction_of_final_answers_is_no_consensus) {
     struct evd_arena memory;
     evd_arena_init(&memory, EVD_MIB);
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
-        struct evd_methods_form form = {.results = &(struct evd_result_form){0}};
+        struct evd_methods_form form = {.results = &(struct evd_result_form){}};
         evd_methods_add_gold(&form, &gold, cases[i], &memory);
         ck_assert_int_eq(form.by_consensus, i <= 1);
         ck_assert_int_eq(form.approved, i == 2);
