@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { memoryStore, type Reconciliation } from '../../api/client/src/index.js';
+import { draftsClosed, holdDraft } from '../../web/src/components/answers/hold-draft.js';
 import { ResolutionDraft } from '../../web/src/pages/conflicts/resolution-draft.js';
 
 const FATES = {
@@ -12,7 +13,7 @@ const FATES = {
 };
 
 /** The server responds with `fates`, and then with success. `sent` has the time and the value of each write. */
-function start(...fates: (keyof typeof FATES)[]) {
+function start(...fates: (keyof typeof FATES | Promise<keyof typeof FATES>)[]) {
   let now = 0;
   const alarms = new Set<{ at: number; run: () => void }>(),
     sent: [number, unknown][] = [];
@@ -23,7 +24,7 @@ function start(...fates: (keyof typeof FATES)[]) {
   };
   const autosave = async ({ answers }: ResolutionDraft['resolution']) => {
     sent.push([now, answers[0]!.value]);
-    return FATES[fates.shift() ?? 'success'];
+    return FATES[(await fates.shift()) ?? 'success'];
   };
   const draft = new ResolutionDraft({
     task: { autosave } as unknown as Reconciliation,
@@ -106,4 +107,22 @@ test('refused choices are sent again only after an edit, and nothing is sent aft
       1,
     ],
   );
+});
+
+test('nothing is written for a page that was left once the next may read, not even a retry behind its last write', async (t) => {
+  Object.assign(globalThis, { window: Object.assign(new EventTarget(), { document: new EventTarget() }) });
+  t.after(() => Reflect.deleteProperty(globalThis, 'window'));
+  const [last, retry] = [Promise.withResolvers<'lost'>(), Promise.withResolvers<'success'>()];
+  const { draft, sent, pass, type } = start(last.promise, retry.promise);
+  const page = new AbortController();
+  holdDraft(draft, page.signal);
+  type(1);
+  page.abort();
+  const writesAtEnd = draftsClosed().then(() => [sent.length, draft.state.unsent]);
+  await pass(1000);
+  last.resolve('lost');
+  await pass(1000);
+  retry.resolve('success');
+  await pass(10_000);
+  assert.deepEqual(await writesAtEnd, [sent.length, draft.state.unsent]);
 });

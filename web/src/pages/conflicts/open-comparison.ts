@@ -63,9 +63,12 @@ export async function openComparison(claim: EditorClaim, me: string, signal: Abo
     read(api, ids),
     hasImportedAnswers(api, me, ids.study, ids.form),
   ]);
+  // Resuming writes, so a page that is opened meanwhile must wait for it.
+  signal.throwIfAborted();
+  holdDraft(first.autosave, signal);
   // Choices from a closed tab may pair instances, which changes the comparison.
   const current = (await first.autosave.resume()) ? await read(api, ids) : first;
-  holdDraft(current.autosave, signal);
+  if (current !== first) holdDraft(current.autosave, signal);
   return {
     ids,
     claim,
