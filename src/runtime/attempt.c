@@ -530,7 +530,9 @@ static bool open_and_attempt(struct evd_runtime *runtime, struct evd_call *call)
     const struct evd_runtime_fleet *fleet = runtime->options.fleet;
     jmp_buf escape;
     evd_arena_reset(&call->attempt_arena);
-    call->receipt = (struct evd_text){0};
+    /* These point into that arena, and a replay would otherwise send those of an attempt that lost. */
+    call->effects = (struct evd_call_effects){};
+    call->receipt = call->sign_in.new_cookie = (struct evd_text){};
     call->replayed = call->takes_nothing_away = call->awaits_writing = false;
     if (call->command->commit != EVD_COMMIT_OPERATION) call->made = evd_uuid_nil();
     call->now_ms = evd_clock_wall_ms(runtime->options.clock);

@@ -345,6 +345,36 @@ START_TEST(an_invitation_signs_up_until_it_expires) {
 }
 END_TEST
 
+static bool invitation_is_mailed(void) {
+    struct asked *asked = asked_new(&house, &evd_command_create_invitation, ids, house.admin, command_id(900),
+                                    "{\"roles\":[\"reviewer\"],\"address\":\"bob@example.org\","
+                                    "\"secret\":\"0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b0\"}");
+    struct evd_call *call = asked_call(asked);
+    call->mails_invitations = true;
+    asked_go(asked);
+    asked_await(asked);
+    const bool is_mailed = call->effects.mail != NULL;
+    reply_done(&last);
+    last = asked_end(asked);
+    ck_assert_int_eq(last.code, EVD_OK);
+    return is_mailed;
+}
+
+static void invite_meanwhile(void *, const struct evd_write *, size_t) {
+    scripted_before_commit(house.script, NULL, NULL);
+    ck_assert(invitation_is_mailed());
+}
+
+START_TEST(an_invitation_that_overlaps_its_retry_is_mailed_once) {
+    begin();
+    house_furnish(&house, 1, 1);
+    ids.project = house.project;
+    scripted_before_commit(house.script, invite_meanwhile, NULL);
+    ck_assert(!invitation_is_mailed());
+    end();
+}
+END_TEST
+
 START_TEST(verify_finds_a_sign_in_address_that_leads_to_nobody) {
     struct evd_person damaged = {.sign_in_address = EVD_TEXT("ada@example.org")};
     (void)begin();
@@ -366,4 +396,5 @@ EVD_TEST_MAIN("commands: built-in sign-in", links_expire, a_session_ends_after_9
               a_personal_token_expires_and_frees_its_name, a_recovery_link_replaces_a_password_once_and_within_an_hour,
               an_unknown_name_is_hashed_too, the_21st_session_replaces_the_least_recently_used,
               revoking_does_not_lift_the_limit_on_confirmation_mail_but_time_does,
-              an_invitation_signs_up_until_it_expires, verify_finds_a_sign_in_address_that_leads_to_nobody)
+              an_invitation_signs_up_until_it_expires, an_invitation_that_overlaps_its_retry_is_mailed_once,
+              verify_finds_a_sign_in_address_that_leads_to_nobody)
