@@ -4,6 +4,7 @@
 
 #include "evidenced/commands/sign_in.h"
 #include "evidenced/domain/people/account.h"
+#include "evidenced/domain/people/mail_budget.h"
 #include "evidenced/effects/link_mail.h"
 #include "evidenced/effects/mailer.h"
 
@@ -19,6 +20,7 @@ struct evd_link_queue {
     pthread_mutex_t mutex;
     struct evd_link_mail mails[QUEUE_MAILS];
     size_t first, count;
+    struct evd_mail_budget budget;
 };
 
 struct evd_link_queue *evd_link_queue_new(struct evd_daemon *daemon) {
@@ -39,13 +41,22 @@ static void report_dropped(struct evd_daemon *daemon, const char *error) {
     evd_daemon_link_attempted(daemon, EVD_MAIL_ABANDONED, &(struct evd_smtp_reply){.error = error});
 }
 
+/* Why the mail cannot be queued, or NULL. Half of the queue is kept for mail that lets people back in. */
+static const char *admit(struct evd_link_queue *queue, enum evd_link_mail_kind kind) {
+    const bool is_unconfirmed = kind == EVD_LINK_MAIL_INVITATION || kind == EVD_LINK_MAIL_CONFIRMATION;
+    if (queue->count >= (is_unconfirmed ? QUEUE_MAILS / 2 : QUEUE_MAILS)) return "The queue is full";
+    if (is_unconfirmed && !evd_mail_budget_spend(&queue->budget, evd_clock_monotonic_ms(queue->daemon->clock)))
+        return "Too many invitations and confirmations were sent today";
+    return NULL;
+}
+
 void evd_link_queue_add(void *self, const struct evd_link_mail *mail) {
     struct evd_link_queue *queue = self;
     (void)pthread_mutex_lock(&queue->mutex);
-    bool fits = queue->count < QUEUE_MAILS;
-    if (fits) queue->mails[(queue->first + queue->count++) % QUEUE_MAILS] = *mail;
+    const char *refusal = admit(queue, mail->kind);
+    if (refusal == NULL) queue->mails[(queue->first + queue->count++) % QUEUE_MAILS] = *mail;
     (void)pthread_mutex_unlock(&queue->mutex);
-    if (!fits) report_dropped(queue->daemon, "The queue is full");
+    if (refusal != NULL) report_dropped(queue->daemon, refusal);
 }
 
 static bool dequeue(struct evd_link_queue *queue, struct evd_link_mail *ret_mail) {
