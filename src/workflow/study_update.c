@@ -14,6 +14,7 @@
 #include "evidenced/effects/statistics.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/outcomes.h"
 #include "evidenced/workflow/ranking.h"
 #include "evidenced/workflow/tasks.h"
@@ -34,6 +35,7 @@ const struct evd_workflow *evd_workflow_want(struct evd_call *call) {
     const struct evd_stage *const *stages;
     size_t count = scan_stages(call, &stages);
     workflow->stages = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_stage_rules, count);
+    workflow->omits_successors = evd_call_level(call) < EVD_LEVEL_SAFE_DEFAULTS;
     for (size_t i = 0; i < count; i++) {
         struct evd_stage_rules *rules = &workflow->stages[i];
         evd_uuid id = stages[i]->base.id;

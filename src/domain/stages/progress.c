@@ -14,8 +14,10 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 
-/* Change this name when the counting rules change: every stage is then recounted. */
-static const char counting_rules[] = "stageTotals7";
+/* A new name recounts every stage. It waits for a level, or two releases would keep discarding each other's totals. */
+static const char *counting_rules(const struct evd_workflow *workflow) {
+    return workflow->omits_successors ? "stageTotals6" : "stageTotals7";
+}
 
 static struct evd_progress_fact *add_fact(struct evd_progress_entry *entry, evd_uuid scope, evd_uuid reviewer,
                                           enum evd_progress_state state) {
@@ -211,7 +213,7 @@ static evd_uuid fingerprint_of(const struct evd_stage_rules *rules) {
                                form != NULL && form->consensus,
                                profile == NULL || profile->agreement == NULL ? -1 : profile->agreement->consensus};
     const struct evd_text parts[] = {evd_uuid_part(&stages), {(const char *)numbers, sizeof numbers}};
-    return evd_uuid_derive(counting_rules, parts, EVD_COUNT_OF(parts));
+    return evd_uuid_derive(counting_rules(rules->workflow), parts, EVD_COUNT_OF(parts));
 }
 
 /* Replaces a nested record by a mutable copy, or NULL by zeros. */
@@ -339,8 +341,6 @@ static void count_pending(struct evd_pending_totals *totals, const struct evd_pr
     totals->incomplete += sign * (fact->state.value == EVD_COUNTED_STARTED);
     totals->completed += sign * (fact->state.value == EVD_COUNTED_DONE);
     totals->needs_updating += sign * (fact->state.value == EVD_COUNTED_OUTDATED);
-    totals->taken_over += sign * (fact->is_successor && !fact->owes_additions);
-    totals->to_take_over += sign * (fact->is_successor && fact->owes_additions);
 }
 
 void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
@@ -382,9 +382,11 @@ void evd_totals_apply(struct evd_stage_totals *totals, const struct evd_stage_ru
         row->incomplete += sign * (fact->state.value == EVD_COUNTED_STARTED);
         row->completed += sign * (fact->state.value == EVD_COUNTED_DONE);
         row->needs_updating += sign * (fact->state.value == EVD_COUNTED_OUTDATED);
-        row->taken_over += sign * (fact->is_successor && !fact->owes_additions);
-        row->to_take_over += sign * (fact->is_successor && fact->owes_additions);
-        if (is_pending && !evd_uuid_equal(fact->scope, settings->stage)) count_pending(row->pending, fact, sign);
+        const bool counts_pending = is_pending && !evd_uuid_equal(fact->scope, settings->stage);
+        if (counts_pending) count_pending(row->pending, fact, sign);
+        if (!fact->is_successor || rules->workflow->omits_successors) continue;
+        *(fact->owes_additions ? &row->to_take_over : &row->taken_over) += sign;
+        if (counts_pending) *(fact->owes_additions ? &row->pending->to_take_over : &row->pending->taken_over) += sign;
     }
 }
 

@@ -19,7 +19,8 @@ struct evd_stage_rules {
 struct evd_workflow {
     struct evd_stage_rules *stages;
     size_t count;
-    bool keeps_excluded; /* of an earlier time, when results had every study that a form's stage held */
+    bool keeps_excluded;   /* of an earlier time, when results had every study that a form's stage held */
+    bool omits_successors; /* from Progress, while older daemons may keep the same totals */
 };
 
 /** NULL when the project has no such stage. */

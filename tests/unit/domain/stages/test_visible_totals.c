@@ -59,5 +59,32 @@ START_TEST(a_reviewer_is_given_no_total_that_depends_on_a_verdict) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: visible totals", a_blinded_lead_is_given_the_vote_without_its_verdict_or_its_form,
+START_TEST(successors_are_counted_afresh_once_no_older_daemon_shares_the_totals) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, 1 << 20);
+    const struct evd_form form = {
+        .base.id = {{1}}, .published_seq = 1, .capacity = &(struct evd_capacity){.target = 1}};
+    const struct evd_stage stage = {.base.id = {{3}}, .status = evd_name_of(EVD_STAGE_STATUS_ACTIVE)};
+    const struct evd_settings_version settings = {.stage = stage.base.id, .form = form.base.id};
+    struct evd_stage_rules rules = {.stage = &stage, .settings = &settings, .form = &form};
+    struct evd_workflow workflow = {.stages = &rules, .count = 1};
+    rules.workflow = &workflow;
+    struct evd_progress_fact facts[] = {
+        {.scope = form.base.id, .state = evd_name_of(EVD_COUNTED_STARTED)},
+        {.scope = form.base.id, .reviewer = {{4}}, .is_successor = true, .owes_additions = true}};
+    struct evd_stage_totals *totals = NULL;
+    for (int is_activated = 0; is_activated <= 1; is_activated++) {
+        workflow.omits_successors = !is_activated;
+        totals = evd_totals_resume(totals, &rules, &arena);
+        ck_assert(!evd_totals_are_complete(totals));
+        totals->counted_to = INT64_MAX;
+        evd_totals_apply(totals, &rules, &(struct evd_progress_entry){.key = 1, .facts = {facts, 2}}, &arena);
+        ck_assert_int_eq(totals->reviewers.items[0].to_take_over, is_activated);
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: visible totals", successors_are_counted_afresh_once_no_older_daemon_shares_the_totals,
+              a_blinded_lead_is_given_the_vote_without_its_verdict_or_its_form,
               a_reviewer_is_given_no_total_that_depends_on_a_verdict)
