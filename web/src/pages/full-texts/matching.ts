@@ -58,7 +58,8 @@ async function matchByContent(job: Job, rows: Row[]) {
     // A study that has these very bytes was chosen for them earlier.
     const { candidates, match, matchedBy, holder } = weighed;
     if (!row.study) Object.assign(row, { candidates, study: holder ?? match, matchedBy, isAttached: !!holder });
-    if (row.study && !row.isAttached && needsWeighing(clues, row.study)) row.doubt = doubtOf(clues, row.study, weighed);
+    if (row.study && row.kind === 'report' && !row.isAttached && needsWeighing(clues, row.study))
+      row.doubt = doubtOf(clues, row.study, weighed);
   }
 }
 
