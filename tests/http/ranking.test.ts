@@ -365,7 +365,7 @@ test('a record that was set aside is screened when citation searching finds it, 
   const screening = await Screening.add(review, { agreement: { mode: 'single' } }, { order: 'priority' });
   const findAgain = (i: number, query: string) => importCsv(review, `title,doi\nTrial ${i},10.1000/${i}\n`, query);
   const freeze = async (query = '') =>
-    `?previous=${(await body(admin.post(`${path}/prisma/reports${query}`, { name: 'Version' }))).id}`;
+    `?previous=${(await body(admin.post(`${path}/prisma/reports${query}`, { name: query ? 'Update' : 'Original' }))).id}`;
   await body(screening.decide(ada, review.studies[0]!, 'include'));
   await ranked(screening);
   await closeScreening(screening, { baseVersion: 1, force: true });
