@@ -356,7 +356,10 @@ static evd_uuid *kept_studies(struct evd_flow_tally *tally, struct evd_text labe
     return evd_uuid_map_get(&tally->kept_studies, key);
 }
 
-/* One record of a study and its aliases goes on, from a database or register if possible. The rest are duplicates. */
+/*
+ * Counts one record of a study and its aliases as screened, from a database or register if possible. The rest are
+ * duplicates.
+ */
 static void add_primary(struct evd_flow_tally *tally, struct counted_study *study) {
     if (is_found_again(study)) {
         study->result.reason = EVD_TEXT(FOUND_AGAIN_LABEL);

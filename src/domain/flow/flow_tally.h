@@ -77,7 +77,7 @@ struct evd_flow_tally {
         struct evd_uuid_map pasts;            /* by study: an enum past, from the newest version that reports it */
         struct evd_uuids studies, reports;    /* that it lists as included */
         int64_t reopened;                     /* its records that are counted again */
-        struct names reincluded;              /* those of them that are included now */
+        struct names reincluded;              /* the reopened records that are included now */
     } previous;
     bool has_imported;   /* studies came with the project */
     bool is_from_review; /* whose file had analyses, so it is an earlier version and no mere sheet */

@@ -55,7 +55,7 @@ static int by_point(const void *a, const void *b) {
     return order != 0 ? order : evd_text_compare(left->error, right->error);
 }
 
-/* One digest for all points: of each, in their own order, with the digest of those before it. */
+/* A digest of a series that does not depend on the order of its points: they are sorted, then hashed in a chain. */
 static struct evd_sha256 digest_of_points(const struct evd_answer_points *points) {
     const void *sorted[EVD_ANSWER_POINTS_MOST];
     struct evd_sha256 digest = {{0}};

@@ -1,6 +1,4 @@
-/*
- * What an answer may say: its value against its question.
- */
+/* Validates an answer's value against its question. */
 #include "domain/forms/answer_bound.h"
 #include "domain/forms/answer_private.h"
 

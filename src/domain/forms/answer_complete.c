@@ -87,7 +87,7 @@ static bool parent_asks(const struct judging *judging, uint32_t at) {
     uint32_t parent = judging->definition->tree.parent[at];
     if (question_of(judging, at)->parent == NULL) return true;
     if (parent == EVD_NOT_THERE) return false;
-    /* One is under an element of it, and in one that is asked. */
+    /* The question is inside an element of its parent, and that element is known to be asked. */
     if (evd_question_makes_elements(question_of(judging, parent))) return is_chosen(judging, at, parent);
     const struct asking *above = &judging->askings[parent];
     return above->asked && above->answer != NULL && is_chosen(judging, at, parent);

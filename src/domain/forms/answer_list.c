@@ -33,7 +33,7 @@ static void check_chosen(const struct evd_answer_subject *subject, const struct 
     }
 }
 
-/* One of a list, and where it stands there. */
+/* An item of a list, with its index there. */
 struct numbered {
     struct evd_text text;
     size_t at;

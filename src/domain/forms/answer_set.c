@@ -56,7 +56,7 @@ static int by_id_only(const void *a, const void *b) {
     return evd_text_compare(((const struct instance *)a)->id, ((const struct instance *)b)->id);
 }
 
-/* Of two with one id, the one that comes first in the set comes first. */
+/* Orders instances by id, and those with equal ids by their position in the set. */
 static int by_id(const void *a, const void *b) {
     const struct instance *left = a, *right = b;
     int order = by_id_only(a, b);

@@ -75,7 +75,7 @@ static void add_answer(struct growth *growth, uint32_t at) {
     node->answer_count++;
 }
 
-/* What is wrong with its value is told here: nobody will look at it again. */
+/* Reports an answer under an unknown element. Its value is validated here, because no later step sees the answer. */
 static void leave_out(const struct growth *growth, const struct evd_placed_answer *placed) {
     struct evd_answer_subject subject = {growth->definition, placed->answer, placed->question, growth->errors};
     evd_answer_note_unknown_element(placed->answer, growth->depth, growth->errors);

@@ -100,7 +100,7 @@ static void check_options(const struct check *check, uint32_t at) {
         check_option(check, at, i);
 }
 
-/* One of min and max; absent is fine. Is it there and right? */
+/* Validates a question's min or max, and notes any error. True only if the bound is present and valid. */
 static bool check_bound(const struct check *check, uint32_t at, const char *rule, struct evd_text bound) {
     const struct evd_question *question = &check->questions[at];
     if (bound.bytes == NULL) return false;

@@ -32,8 +32,10 @@ uint32_t evd_question_index_find(const struct evd_question_index *index, struct 
 /** The number of that option of that question, or EVD_NOT_THERE. Constant time. */
 uint32_t evd_question_index_find_option(const struct evd_question_index *index, uint32_t question, struct evd_text id);
 
-/* Who hangs under whom: every question leads up to its parent and to its unit. Any list gives a tree; where going up
- * would not end, the edge that leads back is marked. */
+/*
+ * A form's questions as a graph, with an edge from each question to its parent and to its unit. Any list of questions
+ * is accepted: an edge that closes a cycle is marked.
+ */
 struct evd_question_tree {
     uint32_t *parent, *unit; /* EVD_NOT_THERE when it has none, or none that is in the list */
     uint32_t *order;         /* every question, after those it hangs under; but for marked edges */

@@ -7,7 +7,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* Without the zeros that do not change its value. */
+/* The decimal without the zeros that do not change its value. */
 static struct evd_text canonical_decimal(struct evd_text text, struct evd_arena *arena) {
     assert(text.size_bytes > 0);
     bool is_negative = text.bytes[0] == '-';

@@ -275,7 +275,7 @@ static void give_label(struct evd_glossary *glossary, struct evd_glossary_entry 
     const struct evd_text last = entry->label = numbered_label(entry, glossary->arena);
     const struct evd_glossary_entry *holder = evd_glossary_holder(glossary, entry->scope, last, scratch);
     entry->first_label = entry->first_span->label;
-    /* Those that left together under one label stay one. */
+    /* Entries that were removed at the same time under one label are treated as one. */
     if (holder != NULL && (entry->is_text || holder->last_span->until_ms == entry->last_span->until_ms)) {
         entry->main = holder;
         return;

@@ -37,7 +37,9 @@ struct evd_lineage evd_lineage_stored(const struct evd_published_gold *gold, con
     return lineage;
 }
 
-/* Of several reviewers who typed a name, the last one dates it. If none did, the reconciler gave it. */
+/*
+ * Dates each instance's name. If several reviewers typed it, the last one counts. If none did, the reconciler gave it.
+ */
 static void add_origins(struct evd_lineage *lineage, const struct evd_comparison *comparison, struct evd_arena *arena) {
     const struct evd_uuid_map index = index_by_context(lineage, arena);
     for (const struct evd_candidate *each = comparison->candidates;

@@ -54,7 +54,7 @@ static void add_instance(struct survey *survey, const struct evd_question *quest
     evd_uuid_map_put(&survey->by_context, instance->context, facts);
 }
 
-/* Of the instance that the answer is in. */
+/* Records what the answer says about the instance that it is in: that it is a control, or which outcome it picks. */
 static void describe(struct survey *survey, const struct evd_question *question, const struct evd_answer *answer) {
     const enum evd_measure measure = evd_question_measure(question);
     const struct evd_answer_value *value = answer->value;

@@ -52,7 +52,7 @@ const struct evd_glossary_entry *evd_word_former_holder(struct evd_word word);
 
 bool evd_entry_was_called(const struct evd_glossary_entry *entry, evd_uuid name_key);
 
-/** Its first label if it had none yet. */
+/** The entry's label at that time. For a time before the entry existed, its first label. */
 struct evd_text evd_entry_label_at(const struct evd_glossary_entry *entry, int64_t at_ms);
 
 /** What became of a unit that was written for the outcome at one time, by another. */
@@ -73,7 +73,7 @@ bool evd_title_name_may_end(struct evd_text rest);
 struct evd_title_word evd_title_word_of(struct evd_word word, struct evd_text title, evd_word_reader *reader,
                                         struct evd_arena *scratch);
 
-/** Of the "1.2 " with which RevMan's titles begin, or 0. */
+/** The length of a leading number such as "1.2 ", with which RevMan's titles begin, or 0. */
 size_t evd_title_number_bytes(struct evd_text title);
 
 #endif

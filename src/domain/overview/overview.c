@@ -280,7 +280,10 @@ static void count_comparison(const struct builder *builder, const struct evd_ove
     step->is_partial = totals->done > 0 && !step->is_blinded && !builder->facts->findings.is_known;
 }
 
-/* By the number of stages above it, then screening before extraction, then a pilot before its main stage. */
+/*
+ * A stage's sort key: the number of stages above it, then screening before extraction, then a pilot before its main
+ * stage.
+ */
 static size_t rank_of(const struct builder *builder, const struct evd_stage_rules *rules) {
     size_t rank = (rules->profile == NULL ? 2U : 0U) + !evd_stage_is_batched(rules);
     for (size_t i = 0; i < rules->workflow->count; i++)

@@ -113,7 +113,10 @@ static bool takes_form(const struct evd_stage_rules *rules, evd_uuid form) {
     return evd_uuid_equal(rules->settings->form, form) && evd_stage_takes_forms(rules);
 }
 
-/* Its own stage, or else the first that takes it. Nil: it cannot be worked on. */
+/*
+ * The stage in which to open the reviewer's form: the one that it names, or else the first that uses this form. Nil if
+ * no stage does.
+ */
 static evd_uuid stage_for(const struct list *list, const struct evd_own_form *own) {
     evd_uuid chosen = evd_uuid_nil();
     for (size_t i = 0; i < list->facts->stage_count; i++) {
@@ -189,7 +192,8 @@ bool evd_finding_is_of_work(struct evd_text kind) {
 
 static void add_findings(const struct list *list, const struct evd_overview_step *step) {
     uint32_t listed = listed_work(list->view);
-    /* Only administrators have these steps, and the others must count the same problems. */
+    /* Only administrators see these steps. Treat them as listed for others too, so that everybody gets the same count
+     * of problems. */
     if (!evd_authority_has(list->facts->viewer, EVD_CAN_ADMINISTER))
         listed |= WORK(UNSEARCHED) | WORK(PAIRS) | WORK(CHANGE_REQUESTS);
     for (size_t kind = 0; kind < EVD_CHECKLIST_KINDS; kind++) {

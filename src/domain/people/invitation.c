@@ -77,7 +77,7 @@ static bool contains(struct evd_texts roles, struct evd_text role) {
 
 bool evd_invitation_grant(const struct evd_invitation *invitation, const struct evd_membership *invitee,
                           struct evd_arena *arena, struct evd_texts *ret_roles) {
-    /* Its author only tries her link, which must still work for her colleague. */
+    /* An author who opens her own link does not use it up, because it must still work for her colleague. */
     const bool is_own = invitee != NULL && evd_uuid_equal(invitee->investigator, invitation->created_by);
     bool is_unused = evd_uuid_is_nil(invitation->accepted_by) && !is_own, adds = false;
     *ret_roles = (struct evd_texts){EVD_NEW_ARRAY(arena, struct evd_text, evd_names_role.count), 0};

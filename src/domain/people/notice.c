@@ -103,7 +103,10 @@ static bool is_letter_at(struct evd_text text, size_t at) {
     return lower >= 'a' && lower <= 'z';
 }
 
-/* Not inside a longer run of letters, or the recipient "al" would hide "local". */
+/*
+ * Does the word contain the name? A match inside a longer run of letters does not count, or the recipient "al" would
+ * hide "local".
+ */
 static bool has_name(struct evd_text word, struct evd_text name) {
     for (size_t at = 0; name.size_bytes > 0 && at + name.size_bytes <= word.size_bytes; at++)
         if (evd_text_equal_ignoring_case((struct evd_text){word.bytes + at, name.size_bytes}, name) &&

@@ -431,7 +431,10 @@ static evd_uuid *model_ids(const struct aligner *aligner, struct group model) {
     return ids;
 }
 
-/* Of those not taken, the first with the most references in common, and then the most answers. */
+/*
+ * The index of the closest instance that is not taken: the first with the most references in common, and then the most
+ * answers.
+ */
 static size_t find_closest(const struct instance *instance, struct group others, const bool *is_taken) {
     size_t closest = others.count, most_references = 0, most_answers = 0;
     for (size_t i = 0; i < others.count; i++) {

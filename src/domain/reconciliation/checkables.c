@@ -209,7 +209,10 @@ static void add_part(struct item_search *search, struct growing_item *item, evd_
     *EVD_LIST_APPEND(search->arena, item->parts) = evd_made_id("checkPart", place, value, 0);
 }
 
-/* Only an option such as "Other" picks no outcome. One that the list has lost was an outcome. */
+/*
+ * Does the answer pick a listed outcome? An option such as "Other" does not. An option that was removed from the list
+ * does.
+ */
 static bool picks_outcome(const struct item_search *search, const struct evd_answer *pick) {
     if (pick == NULL) return false;
     const struct evd_question *list = evd_definition_question(search->comparison->definition, pick->question);
@@ -249,7 +252,9 @@ static const struct evd_question *holder_of(const struct item_search *search, co
     return depth == 0 ? NULL : frame[depth - 1];
 }
 
-/* Also makes an item of each question that has only blanks. */
+/*
+ * Adds the places where the question was asked but not answered. A question that has only blanks becomes an item too.
+ */
 static void add_blanks(struct item_search *search, const struct evd_question *question) {
     const struct evd_question *holder = holder_of(search, question);
     const struct check_node *node =

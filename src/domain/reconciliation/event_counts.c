@@ -34,7 +34,7 @@ static uint64_t listed(const struct evd_answer_value *list, enum evd_measure mea
 
 static void add_to_frame(struct frames *frames, const struct evd_answer *answer, enum evd_measure measure) {
     struct frame *frame = EVD_UUID_MAP_ENSURE(&frames->by_path, path_key(answer, answer->path_count), struct frame);
-    /* Of two questions for the participants, neither is known to be meant. */
+    /* If two questions give the participants, it is not known which is meant, so use neither. */
     if (measure == EVD_MEASURE_PARTICIPANTS)
         frame->participants = evd_measure_is_in(measure, frame->answered) ? NULL : answer->value;
     if (measure == EVD_MEASURE_ARM_SIZE && !evd_measure_is_in(EVD_MEASURE_PARTICIPANTS, frame->answered))

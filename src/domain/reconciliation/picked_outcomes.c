@@ -27,7 +27,7 @@ static bool is_older(const struct evd_outcome_pick *a, const struct evd_outcome_
     return seqs[0] != seqs[1] ? seqs[0] < seqs[1] : evd_text_compare(*a->folded_name, *b->folded_name) < 0;
 }
 
-/* They take the oldest name, because earlier gold has the ids that follow from it. */
+/* Gives the picks of one outcome the name of the oldest pick, because the ids in earlier gold derive from that name. */
 static void unify_names(struct evd_outcome_pick *first, struct evd_arena *arena) {
     size_t count = 0;
     for (const struct evd_outcome_pick *each = first; each != NULL; each = each->next_of_outcome)

@@ -117,7 +117,10 @@ void evd_task_keep_settled(struct evd_study *study, evd_uuid form, struct evd_ar
     evd_task_change(study, form, arena)->settled_for = interim;
 }
 
-/* Not while a successor has reopened her form: a comparison without her would drop the additions' final answers. */
+/*
+ * Can the study be compared? Not while a successor has reopened her form, because a comparison without her would drop
+ * the additions' final answers.
+ */
 static bool is_ready(const struct evd_study *study, evd_uuid form) {
     const struct evd_form_summary *sessions = sessions_of(study, form);
     const struct evd_requested_review *awaited = evd_task_successor(study, form);

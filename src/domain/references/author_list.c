@@ -299,7 +299,7 @@ enum likeness {
     SAME_PERSON
 };
 
-/* One letter is lost or changed, or garbled into a few others. */
+/* Compares two spellings of a surname, allowing for one letter that is lost, changed, or garbled into a few others. */
 static enum likeness compare_spellings(struct evd_text a, struct evd_text b) {
     size_t shorter = a.size_bytes < b.size_bytes ? a.size_bytes : b.size_bytes, head = 0, tail = 0;
     size_t longer = a.size_bytes + b.size_bytes - shorter;

@@ -26,7 +26,7 @@ static struct evd_text without(struct evd_text text, size_t first_bytes) {
 static const struct evd_text wide_spaces[] = {EVD_TEXT_INIT("\xC2\xA0"), EVD_TEXT_INIT("\xE2\x80\x8B"),
                                               EVD_TEXT_INIT("\xE2\x80\xAF"), EVD_TEXT_INIT("\xEF\xBB\xBF")};
 
-/* One wide space less at either end, if there is one. */
+/* Removes up to one wide space of each kind from either end. */
 static struct evd_text trim_wide(struct evd_text text) {
     for (size_t i = 0; i < EVD_COUNT_OF(wide_spaces); i++) {
         size_t size_bytes = wide_spaces[i].size_bytes;
@@ -177,7 +177,7 @@ static bool is_punctuation(char c) {
     return c == '.' || c == ',' || c == ';';
 }
 
-/* Without what the sentence it was copied from put behind it. */
+/* Strips trailing punctuation, which comes from the sentence that the identifier was copied from. */
 static struct evd_text without_punctuation(struct evd_text text) {
     while (text.size_bytes > 0 && is_punctuation(text.bytes[text.size_bytes - 1]))
         text = trim((struct evd_text){text.bytes, text.size_bytes - 1});

@@ -103,7 +103,7 @@ static bool is_one_study(const struct evd_matcher *matcher, const struct holder 
     return true;
 }
 
-/* Those of the record's identifiers in `among` whose holder is merged with the study. */
+/* The bits of the record's identifiers in `among` that belong to this study or to one that is merged with it. */
 static unsigned merged_identifiers(const struct evd_matcher *matcher, const struct evd_match_record *record,
                                    const struct candidate *study, unsigned among) {
     unsigned fields = 0;
@@ -251,7 +251,10 @@ static void fill(struct evd_matcher *matcher, struct candidate *study, const str
     study->keys.fields |= fields;
 }
 
-/* Those of the record's identifiers in `among` that the study has another of. */
+/*
+ * Registers the record's identifiers in `among` for which the study has a different value, as secondary ones. Returns
+ * their bits.
+ */
 static unsigned add_secondary(struct evd_matcher *matcher, struct candidate *study,
                               const struct evd_match_record *record, unsigned among) {
     unsigned fields = 0;

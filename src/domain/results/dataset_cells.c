@@ -61,7 +61,10 @@ static void choose(const struct evd_dataset_question *question, const struct evd
             if (evd_text_equal(question->options[i].id, texts->items[t])) chosen[i] = true;
 }
 
-/* One question's answers in the row: several of a split one, one a chosen option; otherwise one. */
+/*
+ * Fills one question's cells in a row. A split question has an answer for each chosen option, and any other has one
+ * answer.
+ */
 static void question_cells(const struct evd_dataset_answer *answers, size_t count, struct evd_text *cells,
                            struct evd_arena *arena) {
     const struct evd_dataset_question *question = answers->question;

@@ -205,7 +205,10 @@ static struct evd_work_start colleague_start(const struct evd_membership *author
     return (struct evd_work_start){0};
 }
 
-/* With another study, or in the file from which it was adopted. */
+/*
+ * Could the author have seen colleagues' work elsewhere: on a study that was merged with this one, or in the file from
+ * which the work was adopted?
+ */
 static bool was_shown_elsewhere(const struct evd_membership *author, const struct evd_study *study, evd_uuid scope,
                                 evd_stamp since) {
     return was_merged(study, scope) || (author->is_strict && since == EVD_NOT_RECORDED);

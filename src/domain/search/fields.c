@@ -33,7 +33,9 @@ static const struct {
     {{.fields = IN_PMID}, {"pmid", "pmid|uid", "", "", "pmid", "pmid"}},
 };
 
-/* Of EBSCO, Ovid, ProQuest, Scopus and others, and the labels that they print around a query. */
+/*
+ * Unsupported field names of EBSCO, Ovid, ProQuest, Scopus and others, and the labels that they print around a query.
+ */
 static const char unsupported[] =
     "ag|an|cc|fs|ft|ge|ib|is|ma|mh|mj|mm|mw|nm|pb|rn|sb|su|tx|xb|zu|zt|"
     "allfield|allintitle|intext|intitle|"

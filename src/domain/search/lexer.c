@@ -136,7 +136,10 @@ static bool take_comparison(struct evd_search_token *token, const char *at) {
     return token->comparison != NULL;
 }
 
-/* Its scope has no fields unless a supported name begins here, and cannot be prose: "blood type: a", "in ALL (a)". */
+/*
+ * Reads a field's name. The token's scope has no fields unless the name is supported and cannot be prose, as it is in
+ * "blood type: a" or "in ALL (a)".
+ */
 static struct evd_search_token read_field(const char *at, enum evd_search_token_kind previous) {
     const struct evd_text name = {at, strspn(at, LETTERS "-")};
     const char *end = at + name.size_bytes, *sign = end + strspn(end, " ");

@@ -351,7 +351,8 @@ static struct evd_search_query *parse_operand(struct parser *parser, unsigned fi
     if (field != NULL && field->scope.dialect == WEB_OF_SCIENCE && first->kind != TOKEN_OPEN &&
         continues_without_field(end))
         return fail(parser, field->text, "needs parentheses, to show which terms are in that field.");
-    /* Such as "use medall" or "(Word variations have been searched)". Only we and PubMed imply AND there. */
+    /* This may be a database's note, such as "use medall" or "(Word variations have been searched)". Only our own
+     * syntax and PubMed's imply AND here. */
     if (named == NULL && fields == 0 && evd_search_ends_term(first[-1].kind) &&
         (parser->dialects & ~(1U << OURS | 1U << PUBMED)) != 0)
         return fail(parser, first->text,

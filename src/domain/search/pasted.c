@@ -40,7 +40,7 @@ static struct evd_search_query *any_clause_in_title(struct evd_text text, struct
     return any;
 }
 
-/* Also of 2020a. */
+/* The year that the word states. It may end in a letter, as in "2020a". */
 static int year_of(const struct evd_search_word *word) {
     bool has_letter = word->size_bytes == strlen("2020a") && word->bytes[word->size_bytes - 1] >= 'a';
     return evd_search_year_of((struct evd_text){word->bytes, word->size_bytes - has_letter});

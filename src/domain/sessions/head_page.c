@@ -39,7 +39,7 @@ bool evd_answer_head_has_digest(const struct evd_answer_head *head, const struct
     return memcmp(head->digest, digest->bytes, sizeof head->digest) == 0;
 }
 
-/* By the id's first bits, so that the entries of one page are adjacent. */
+/* The page follows from the id's first bits, so that the entries of one page are adjacent. */
 unsigned evd_head_overflow_page(evd_uuid id) {
     return id.bytes[0] / (256U / EVD_HEAD_OVERFLOW_PAGES);
 }

@@ -130,7 +130,7 @@ enum evd_exposure_class evd_late_source_class(const struct evd_membership *autho
     const struct evd_past_access access = evd_access_of(author);
     const bool had_role = source.written <= access.others;
     if (had_role && evd_step_is_disclosed(author, form, study)) return EVD_EXPOSURE_INFORMED;
-    /* Whoever has handed in reads the messages, even as a plain reviewer. */
+    /* A reviewer who has handed in can read the study's messages, even without a further role. */
     if (source.kind == EVD_SOURCE_IS_MESSAGE && source.was_handed_in) return EVD_EXPOSURE_UNKNOWN;
     const bool was_visible = source.was_handed_in || source.was_settled || source.written <= access.open_answers ||
                              (access.read_answers_by_role && !source.is_strict);

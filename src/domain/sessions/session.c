@@ -6,7 +6,7 @@ enum evd_answer_effect evd_answer_effect_of(const struct evd_answer_head *head, 
     bool is_same = evd_answer_head_has_digest(head, digest),
          is_shown = evd_uuid_equal(head->current_revision, base_revision);
     if (is_same) return EVD_ANSWER_SAME;
-    /* Where it was taken back nothing stands, so nothing need have been shown. */
+    /* A withdrawn answer has no value that the reviewer could have missed, so she needs no base for it. */
     bool is_free = head->taken_back && evd_uuid_is_nil(base_revision);
     return is_shown || is_free ? EVD_ANSWER_REVISE : EVD_ANSWER_STALE;
 }

@@ -172,7 +172,7 @@ static evd_uuid chain_digest(const struct evd_stage_rules *rules) {
     return digest;
 }
 
-/* Of all that positions in the stage depend on. */
+/* A digest of all settings that studies' positions in the stage depend on. */
 static evd_uuid position_digest(const struct evd_stage_rules *rules) {
     const struct evd_settings_version *settings = rules->settings;
     evd_uuid chain = evd_made_id("batches", chain_digest(rules), settings->stage, evd_stage_is_batched(rules));

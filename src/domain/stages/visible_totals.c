@@ -16,7 +16,10 @@ bool evd_totals_hide_votes(const struct evd_membership *member, const struct evd
     return totals == NULL || evd_totals_have_pending_votes(totals, member->investigator);
 }
 
-/* In a stage with a form too, work on the form shows that its author included the study. */
+/*
+ * Hides the votes on unsettled studies. Work on the stage's form is hidden with them, because it shows that its author
+ * included the study.
+ */
 static void hide_pending(struct evd_visible_reviewer *row, const struct evd_pending_totals *pending) {
     row->hidden_votes = pending->included + pending->excluded;
     row->included -= pending->included;
@@ -55,7 +58,7 @@ static struct evd_visible_reviewer row_for(const struct evd_totals_viewer *viewe
 static void add_reviewers(struct evd_visible_totals *visible, const struct evd_totals_viewer *viewer,
                           const struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
                           struct evd_arena *arena) {
-    /* Not reconcilers: these rows could reveal who wrote a candidate. */
+    /* Reconcilers do not see others' rows, which could reveal who wrote a candidate. */
     const bool sees_others = evd_authority_has(viewer->member, EVD_CAN_ADMINISTER);
     visible->reviewers.items = EVD_NEW_ARRAY(arena, struct evd_visible_reviewer, totals->reviewers.count);
     for (size_t i = 0; i < totals->reviewers.count; i++) {

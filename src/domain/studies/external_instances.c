@@ -147,7 +147,7 @@ static void list_namesakes(struct matching *matching, const struct evd_answer *a
     evd_uuid_map_put(&matching->namesakes, key, instance);
 }
 
-/* One that was renamed is still known by its id. */
+/* Matches a loaded instance with the reviewer's own by id, which also finds one that she has renamed. */
 static void match_by_id(const struct matching *matching, const struct evd_answer *answer) {
     struct instance *loaded = instance_of(&matching->loaded, answer), *own = instance_of(&matching->own, answer);
     if (loaded == NULL || own == NULL) return;

@@ -12,7 +12,7 @@
 enum { EXPECTED_STUDIES = 32768, MAX_COMPARED = 1000, AUTHOR_WORDS = 5, YEAR_DIGITS = 4 };
 enum { SHORTEST_STEM = 4, LONGEST_STEM = 5, INDEXED_STEMS = 6, COMMON_STEM_TITLES = 250, REWORDED_PERCENT = 55 };
 
-/* Those up to NAME are indexed. */
+/* The values by which a row finds its study. Those from DOI to NAME are indexed. */
 enum value {
     DOI,
     PMID,
@@ -329,7 +329,10 @@ static bool has_other_coauthor(const struct entry *row, const struct entry *stud
     return cited->count > 1 && authors->count > 1 && evd_author_lists_compare(cited, authors) == EVD_AUTHORS_OVERLAP;
 }
 
-/* Of several studies that a row matches, the one with the strongest key wins. */
+/*
+ * How strongly a match by this kind of value ties the row to the study. Among several studies, the strongest match
+ * wins.
+ */
 static enum fit rank_of(const struct entry *row, const struct entry *study, enum value kind, bool is_untitled) {
     if (kind <= OPEN_ALEX) return FIT_IDENTIFIER;
     if (kind <= EXTERNAL_ID) return FIT_LOCAL_ID;
@@ -392,7 +395,10 @@ static const struct entry *primary_of(const struct evd_finder *finder, const str
     return entry;
 }
 
-/* Of equal fits, a removed study comes last, and one that the stage holds first. Doubtful ones are all listed. */
+/*
+ * Keeps the study if it fits best so far. Among equal fits, a removed study comes last, and one in the stage first.
+ * Doubtful fits are all listed.
+ */
 static void consider(struct search *search, const struct entry *study, enum fit fit, bool is_weak) {
     struct evd_found *found = &search->found;
     int order = fit != search->fit ? (int)fit - (int)search->fit : search->is_removed - study->is_removed;

@@ -277,7 +277,10 @@ struct evd_labelled_study evd_label_register_add(struct evd_label_register *labe
     return labelled;
 }
 
-/* What a study keeps, or else the first letter that is free after those of its namesakes before it. */
+/*
+ * The letter after the year in a study's label: the one that it has printed or claimed, or else the first free letter
+ * after those of the namesakes that precede it.
+ */
 static struct evd_taken_letter letter_of(const struct evd_labelled_study *study) {
     const struct evd_namesakes *namesakes = study->namesakes;
     if (study->printed != NULL) return *study->printed;

@@ -86,7 +86,7 @@ static bool is_past_blinding(const struct evd_membership *viewer, evd_uuid id, c
     const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile, arena);
     if (evd_screening_is_visible(viewer, study, profile->base.id, outcome)) return true;
     const struct evd_vote *own = evd_screening_vote(entry, id);
-    /* Not by the outcome: that would show a voter whether the others agreed. */
+    /* A voter's access must not depend on the outcome, because that would show whether the others agreed. */
     if (own != NULL && evd_uuids_contain(outcome->inputs, own->decision))
         return evd_screening_has_planned_votes(entry, profile);
     return outcome->final.value == EVD_SCREENING_INCLUDED || outcome->final.value == EVD_SCREENING_EXCLUDED;

@@ -134,7 +134,8 @@ struct evd_flow_warning_key {
     enum evd_flow_warning_kind kind;
     const char *cause; /* static */
     evd_uuid subjects; /* a digest of its ids and numbers */
-    /* Its former words, for dismissals without a key; empty: the same. It is inline, because the cache copies keys. */
+    /* The warning's former wording, which dismissals without a key match; empty if unchanged. It is inline, because
+     * the cache copies keys. */
     char old_sentence[EVD_LIMIT_NAME_BYTES + 200];
 };
 

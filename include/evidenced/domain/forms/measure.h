@@ -49,7 +49,7 @@ static inline int evd_judgement_severity(enum evd_judgement judgement) {
     return (int)(judgement == EVD_JUDGEMENT_NO_INFORMATION ? EVD_JUDGEMENT_UNCLEAR : judgement);
 }
 
-/** As robvis spells it: `Low`, `Some concerns`, … Empty for none. */
+/** A judgement's name as robvis spells it: `Low`, `Some concerns`, … Empty for none. */
 const char *evd_judgement_name(enum evd_judgement judgement);
 
 /**

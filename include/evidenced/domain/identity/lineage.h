@@ -44,7 +44,7 @@ struct evd_published_gold {
     bool needs_results; /* it is in a chain of old gold, whose arms are matched by their numbers */
 };
 
-/** Of gold that has these instances stored. This and the next borrow from their arguments. */
+/** The lineage of gold whose instances are stored. This function and the next borrow from their arguments. */
 struct evd_lineage evd_lineage_stored(const struct evd_published_gold *gold, const struct evd_pin_map *map,
                                       struct evd_arena *arena);
 

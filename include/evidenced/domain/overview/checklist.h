@@ -106,7 +106,7 @@ void evd_checklist_add_number(evd_uuid *digest, const char *role, int64_t number
 /** A digest of one fact. */
 evd_uuid evd_checklist_fact(struct evd_text fact);
 
-/** Of the finding that has only this case, which has no heading. */
+/** The ids of a finding that consists of only this case. The case must have no heading. */
 struct evd_finding_ids evd_checklist_finding_ids(struct evd_checklist_case observed);
 
 /** The id of the acceptance that is stored under a finding's key or old id. */

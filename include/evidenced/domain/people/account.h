@@ -18,7 +18,7 @@ evd_uuid evd_secret_digest(struct evd_text secret, struct evd_text address);
 /** The key of an address's evd_address_owner, whatever its case; nil for an empty one. At most 254 bytes. */
 evd_uuid evd_address_owner_id(struct evd_text address);
 
-/** For a session, the time since its last use. */
+/** How long a credential of this kind lasts. For a session, that counts from its last use. */
 int64_t evd_credential_lifetime_ms(enum evd_credential_kind kind);
 
 /**

@@ -6,7 +6,7 @@
 
 enum { EVD_PASSWORD_MIN_CHARACTERS = 15 };
 
-/** In NFKC, so that every keyboard gives the same bytes. They are never NULL. */
+/** The password in NFKC, so that every keyboard gives the same bytes. The bytes are never NULL. */
 struct evd_text evd_password_normalize(struct evd_text password, struct evd_arena *arena);
 
 /** Equal for names that differ only in case, accents, spaces or invisible characters. Nil if nothing else is left. */

@@ -27,7 +27,7 @@ static inline bool evd_citation_is_other_match(const struct evd_citation *citati
     return !evd_uuid_equal(citation->base.id, citation->study) && !evd_uuid_equal(citation->import, import);
 }
 
-/** Of several reasons to keep a study, a lock comes first, and then work on it. */
+/** What an undo does with a study. Among several reasons to keep it, a lock comes first, and then work on it. */
 enum evd_undo_action evd_import_undo_plan(struct evd_undo_facts facts);
 
 #endif

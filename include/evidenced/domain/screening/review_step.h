@@ -14,7 +14,7 @@
 struct evd_review_step evd_screening_step_with(const struct evd_study *study, evd_uuid profile,
                                                const struct evd_screening_outcome *outcome, evd_uuid own_vote);
 
-/** That rule with the present vote of the viewer (not NULL). */
+/** evd_screening_step_with, for the present vote of the viewer (not NULL). */
 struct evd_review_step evd_screening_step(const struct evd_membership *viewer, const struct evd_study *study,
                                           evd_uuid profile, const struct evd_screening_outcome *outcome);
 
@@ -33,7 +33,10 @@ struct evd_own_session {
 struct evd_review_step evd_form_step_with(const struct evd_study *study, evd_uuid form, evd_uuid viewer,
                                           struct evd_own_session own);
 
-/** That rule with the present session of the viewer (not NULL), who looks at such answers. */
+/**
+ * evd_form_step_with, for the present session of the viewer (not NULL). `held` is the kind of answers that she looks
+ * at.
+ */
 struct evd_review_step evd_form_step(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form,
                                      enum evd_held_answers held);
 

@@ -26,7 +26,7 @@ const struct evd_vote *evd_screening_rated(const struct evd_profile_summary *ent
 /** The decisions from which agreement starts: each vote, and each withdrawal that stays rated. */
 struct evd_uuids evd_screening_rated_decisions(const struct evd_profile_summary *entry, struct evd_arena *arena);
 
-/** Only the withdrawals among those. */
+/** The withdrawals among evd_screening_rated_decisions. */
 struct evd_uuids evd_screening_rated_withdrawals(const struct evd_profile_summary *entry, struct evd_arena *arena);
 
 /** Does the vote count under the profile's publication policy? False for NULL. */

@@ -71,7 +71,7 @@ struct evd_search_caveat {
     bool needs_duplicate; /* only those with a further record, whose headings and types are not searched */
 };
 
-/** Returns their number. They borrow from the query. */
+/** Lists the query's caveats, and returns their number. They borrow from the query. */
 size_t evd_search_query_caveats(const struct evd_search_query *query, struct evd_arena *arena,
                                 struct evd_search_caveat ret_caveats[EVD_SEARCH_CAVEATS]);
 

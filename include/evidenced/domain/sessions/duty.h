@@ -49,7 +49,7 @@ static inline bool evd_duty_is_answered(struct evd_coverage completed, int64_t i
     return evd_duty_of((struct evd_duty_facts){.completed = completed}, item_seq, has_answer) == EVD_DUTY_ANSWERED;
 }
 
-/** Of a completed version. A load that left some additions open covers none of them. */
+/** What a completed version covers. A load that left some additions open covers none of them. */
 struct evd_coverage evd_coverage_of(const struct evd_form_session_version *version);
 
 #endif

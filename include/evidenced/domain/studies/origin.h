@@ -4,7 +4,7 @@
 
 #include "evidenced/records/dictionary.h"
 
-/* Of a sheet that does not name its outcome. A manuscript asks for the name. */
+/* The outcome of a sheet that names none. A manuscript asks for the name. */
 #define EVD_UNNAMED_OUTCOME "Unnamed outcome"
 
 /* The reason that an import gives for excluding a study from an analysis. The file does not have the authors' own. */

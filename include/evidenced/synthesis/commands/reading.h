@@ -7,7 +7,10 @@
 
 struct evd_call;
 
-/** Its questions, tables, differences and recipes; the caller sets the rest. Borrows from the review. */
+/**
+ * A preview with the review's questions, tables, differences and recipes; the caller sets the rest. Borrows from the
+ * review.
+ */
 struct evd_results_preview evd_results_preview_of(const struct evd_imported_review *review, struct evd_arena *arena);
 
 struct evd_reviewers_reading {

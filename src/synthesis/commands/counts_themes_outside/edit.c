@@ -41,7 +41,7 @@ static bool needs_rereading(struct evd_call *call, const struct edit *edit) {
     return evd_run_comparison_changes_results(&comparison);
 }
 
-/* Of the forms whose outcomes the script names. NULL if one is damaged. */
+/* The glossary of the forms whose outcomes the script names. NULL if one is damaged. */
 static const struct evd_glossary *glossary_of(struct evd_call *call, const struct evd_script_definition *script) {
     struct evd_uuids forms = {0};
     for (size_t i = 0; i < script->inputs.count; i++) {

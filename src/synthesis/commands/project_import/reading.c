@@ -8,7 +8,7 @@ static struct evd_text as_name(struct evd_text text) {
     return evd_text_cut(text, EVD_LIMIT_NAME_BYTES);
 }
 
-/* As an analysis names it. */
+/* An outcome's name in the form that an analysis uses for it. */
 static struct evd_text outcome_name(struct evd_text text, struct evd_arena *arena) {
     return text.size_bytes == 0 ? text : evd_term_of(text, arena).name;
 }

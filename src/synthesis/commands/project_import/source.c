@@ -24,7 +24,7 @@ const struct evd_parameter evd_parameter_imported_name = {
 const struct evd_parameter evd_parameter_imported_file_name = {
     .name = "fileName", .kind = EVD_PARAMETER_TEXT, .max = EVD_LIMIT_NAME_BYTES};
 const struct evd_parameter evd_parameter_imported_answers = {.name = "answers", .kind = EVD_PARAMETER_TEXT};
-/* Its bound is all that it does: a release of a lower level refuses the request. */
+/* Only the parameter's maximum matters: it makes a release of a lower level refuse the request. */
 const struct evd_parameter evd_parameter_imported_min_level = {
     .name = "minLevel", .kind = EVD_PARAMETER_NUMBER, .max = EVD_RECORDS_LEVEL};
 

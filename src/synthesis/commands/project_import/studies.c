@@ -9,7 +9,10 @@ struct new_studies {
     struct evd_citation *citations; /* of each study in turn, the main report first */
 };
 
-/* Only an included study has a form for its characteristics. */
+/*
+ * Keeps the characteristics of a study that is not included in its citation, because only an included study has a form
+ * for them.
+ */
 static void keep_characteristics(struct evd_citation *citation, const struct evd_imported_review *review,
                                  const struct evd_imported_study *study, struct evd_arena *arena) {
     if (study->status == EVD_IMPORTED_INCLUDED || study->value_count == 0) return;

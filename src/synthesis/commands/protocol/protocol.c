@@ -121,7 +121,7 @@ static evd_uuid first_step(struct evd_call *call, const struct evd_external_step
     return id;
 }
 
-/* Without details, it is removed. */
+/* Sets the entry's source from the request. A request without details removes the search's description. */
 static struct evd_outcome state_source(struct evd_call *call, struct evd_protocol_entry *entry) {
     const struct evd_describe_search_request *request = call->request;
     if (request->details == NULL && !evd_uuid_is_nil(request->search)) return evd_ok();
@@ -203,7 +203,7 @@ static void mark_protocol_read(struct evd_call *call) {
     EVD_WANT(call, PROJECT, call->ids.project, &project);
     evd_reader_fetch(call);
     edit->entry.mark->registered_at = request->registered_at != 0 ? request->registered_at : call->now_ms;
-    /* Such a mark would fix an empty protocol, of which nothing is ever an amendment. */
+    /* A mark before the project began would fix an empty protocol, so no later change would be an amendment. */
     if (request->registered_at != 0 && project != NULL && request->registered_at < project->created_at)
         edit->refusal = evd_invalid(call, "/registeredAt", EVD_ERROR_MARK_BEFORE_PROJECT);
 }

@@ -157,7 +157,10 @@ static const struct evd_question_option *option_in(const struct evd_form_version
     return found == NULL ? NULL : EVD_LIST_FIND(found->options, id, option);
 }
 
-/* Its name in `later`. One that is gone stays apart from an outcome that was renamed to its label. */
+/*
+ * The option's label in the version `later`. A removed option gets "(removed)" if another option has since taken its
+ * label, so that the two stay apart.
+ */
 static struct evd_text later_label(const struct evd_question *question, const struct evd_question_option *option,
                                    const struct evd_form_version *later, struct evd_arena *arena) {
     const struct evd_question_option *became = option_in(later, question->id, option->id);
@@ -219,7 +222,10 @@ static const struct evd_appraisal_tool *tool_in(const struct evd_form_version *v
     return NULL;
 }
 
-/* Of the tools that `other` has too, by their names in `named`. A cut-off's label decides nothing. */
+/*
+ * The cut-offs of the tools that `other` has too, under the tools' names in `named`. A cut-off's label is no part of
+ * the comparison.
+ */
 static struct evd_texts cut_off_lines(const struct evd_form_version *version, const struct evd_form_version *other,
                                       const struct evd_form_version *named, struct evd_arena *arena) {
     struct evd_lines out = evd_lines_new(arena);

@@ -103,7 +103,7 @@ static void copy_aspect(struct evd_analysis_definition *to, const struct evd_ana
 /* The bit of the direction of benefit, after one for each aspect. */
 enum { SIDE = 1 << ASPECT_COUNT };
 
-/* Of normalised definitions. */
+/* Do two definitions differ in this aspect? Both must be normalised. */
 static bool differ_in(const struct evd_analysis_definition *before, const struct evd_analysis_definition *after,
                       enum aspect aspect, struct evd_arena *arena) {
     /* A correlation that comes or goes is a part of that change of model. */
@@ -243,7 +243,10 @@ evd_uuid evd_methods_subject(void) {
     return evd_uuid_derive("methods", NULL, 0);
 }
 
-/* Of unchosen methods, only what was used counts. Earlier releases also reported the further tests. */
+/*
+ * The methods before a change. If nobody had chosen any, only the defaults that an analysis used count. Earlier
+ * releases also reported the further tests.
+ */
 static struct evd_review_methods methods_before(struct evd_plan_ends ends) {
     const struct evd_review_methods *defaults = evd_review_methods_of(ends.before);
     if (ends.before->methods != NULL) return *ends.before->methods;

@@ -59,7 +59,7 @@ static struct evd_text shortened(const struct evd_buffer *buffer) {
                                                : evd_text_print(buffer->arena, EVD_TEXT_FMT "…", EVD_TEXT_ARG(part));
 }
 
-/* Those that shortened() keeps, and a little more, so that a join of them is shortened too. */
+/* The first lines, cut to just over SHOWN_BYTES. The excess makes shortened() still cut the joined text. */
 static struct evd_texts shown_lines(const struct evd_lines *lines) {
     struct evd_texts items = evd_lines_items(lines);
     size_t count = 0;

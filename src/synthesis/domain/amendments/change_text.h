@@ -1,4 +1,4 @@
-/* What a change says, while it is written. */
+/* Builds the text that describes a change of the protocol. */
 #ifndef SYNTHESIS_DOMAIN_AMENDMENTS_CHANGE_TEXT_H
 #define SYNTHESIS_DOMAIN_AMENDMENTS_CHANGE_TEXT_H
 

@@ -28,7 +28,10 @@ static struct evd_protocol_change difference(const struct run *run, const struct
     return run->history.compare(run->history.self, first, last, parts);
 }
 
-/* It takes the id and time of the last edit that it shows. */
+/*
+ * Adds the net change from `first` to `last` as one amendment. It takes the id and time of the last edit that has a
+ * reason or is part of that change.
+ */
 static void add_amendment(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
     struct evd_protocol_change net = difference(run, first, last, EVD_STATED_PARTS);
     if (is_empty(net) && last->has_reason) net = difference(run, first, last, EVD_ALL_PARTS);
@@ -60,7 +63,7 @@ static void add_amendments(struct run *run, const struct evd_plan_edit *first, c
 }
 
 static void note_unconfirmed(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
-    /* Whoever sets the mark says that what came before it was drafting. */
+    /* By setting the mark, the lead declares all earlier edits to be drafting. */
     const bool is_drafting = first->period == 0 && run->history.is_marked;
     unsigned undecided = is_drafting || is_fixed(run, first) ? 0 : ~0U;
     for (const struct evd_plan_edit *edit = first; edit <= last; edit++) {

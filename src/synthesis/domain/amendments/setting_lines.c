@@ -25,7 +25,7 @@ static void add_line(struct evd_lines *out, const char *label, const char *text)
     evd_lines_add(out, label, evd_text_from(text));
 }
 
-/* One line, so that a change shows the whole list before and after. */
+/* Adds the list as one line, so that a change shows the whole list before and after. */
 static void add_list(struct evd_lines *out, const char *label, struct evd_texts items) {
     for (size_t i = 0, count = 0; i < items.count; i++) {
         if (items.items[i].size_bytes == 0) continue;

@@ -10,7 +10,10 @@
 
 #include "synthesis/domain/analysis/direction.h"
 
-/* Of a study's unusable candidates at one time, the reason that comes first here is given. */
+/*
+ * Why a candidate is not pooled. Among a study's unusable candidates at one time, the reason that comes first here is
+ * given.
+ */
 enum evd_unpooled {
     EVD_POOLED,
 #define EVD_UNPOOLED(enumerator, code, is_finding, sentence) EVD_UNPOOLED_##enumerator,
@@ -18,7 +21,7 @@ enum evd_unpooled {
 #undef EVD_UNPOOLED
 };
 
-/** Its name in the API. */
+/** The reason's name in the API. */
 struct evd_text evd_unpooled_code(enum evd_unpooled reason);
 
 struct evd_obstacle {
@@ -32,12 +35,12 @@ struct evd_obstacle {
 /** Adds to its names and its detail, once, and only the first dozen. */
 void evd_obstacle_add_name(struct evd_obstacle *obstacle, struct evd_term name, struct evd_arena *arena);
 
-/** Of final answers that are missing, outdated or queried. */
+/** The obstacle for final answers that are missing, outdated or queried. */
 struct evd_obstacle evd_obstacle_of_gold(enum evd_omission_reason reason);
 
 bool evd_obstacle_is_finding(struct evd_obstacle obstacle);
 
-/** With its details. There must be an obstacle. */
+/** The sentence that explains an obstacle, with its details. There must be an obstacle. */
 struct evd_text evd_obstacle_sentence(struct evd_obstacle obstacle, struct evd_arena *arena);
 
 enum evd_side { EVD_SIDE_INTERVENTION, EVD_SIDE_COMPARATOR, EVD_SIDE_NEITHER, EVD_SIDE_UNSORTED };
@@ -180,7 +183,7 @@ bool evd_candidate_is_among_sexes(const struct evd_candidate *candidate, const s
 /** Neither holds the other, as "Experiment 1" holds "Experiment 1, men". */
 bool evd_names_are_disjoint(struct evd_group a, struct evd_group b);
 
-/** Its participants, or its person-time. */
+/** The candidate's number of participants, or its person-time. */
 double evd_candidate_size(const struct evd_candidate *candidate);
 
 /** 1 or -1 for a change that has this sign in both arms, in the direction of the analysis. Otherwise 0. */

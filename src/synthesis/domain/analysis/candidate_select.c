@@ -174,7 +174,9 @@ static void select_everybody(struct evd_candidate *candidate, struct evd_candida
         candidate->is_selected = rival->is_selected = true;
 }
 
-/* Those that another subgroup has not listed already. */
+/*
+ * Adds the results that a person can choose from for this study, except those that another subgroup has added already.
+ */
 static void add_options(struct evd_analysis_study *study, struct evd_candidates options, struct evd_arena *arena) {
     const struct evd_texts earlier = study->options;
     for (size_t i = 0; i < options.count && study->options.count < EVD_LIMIT_ANALYSIS_ROWS; i++) {
@@ -243,7 +245,10 @@ double evd_candidate_size(const struct evd_candidate *candidate) {
     return data->intervention.n + data->comparator.n + data->intervention.time + data->comparator.time;
 }
 
-/* Unless they are men and women, a person has said that they share nobody. Their names or sizes may say otherwise. */
+/*
+ * Notes a choice of several subgroups. Unless they are men and women, only a person's word says that they share nobody,
+ * and their names or sizes may contradict it.
+ */
 static void note_subgroups(const struct evd_candidate *candidate, struct evd_candidates all,
                            struct evd_analysis_study *study, const struct evd_analysis_rules *rules) {
     struct evd_arena *arena = rules->arena;

@@ -35,7 +35,10 @@ static struct evd_event_meaning event_of(const struct evd_analysis_rules *rules,
     return own;
 }
 
-/* Its name is dropped if the outcomes count different things. */
+/*
+ * Sets the analysis's event from the first outcome that has one. The event's name is dropped unless all outcomes count
+ * the same thing.
+ */
 static void find_event(struct evd_analysis_rules *rules) {
     const struct evd_texts outcomes = rules->definition->outcomes;
     bool is_one_thing = true;
@@ -98,7 +101,7 @@ bool evd_subgroup_is_opposed(const struct evd_analysis_rules *rules, evd_uuid st
     return better != NULL && *better != rules->better;
 }
 
-/* As it is, or as a median that becomes a mean. */
+/* Does the result give the analysis's measure, either directly or by a conversion such as from a median to a mean? */
 static bool gives_measure(const struct evd_analysis_rules *rules, const struct evd_study_result *result) {
     return evd_study_result_gives(result, rules->definition->measure.value) ||
            evd_conversion_source(result, rules) == rules->measure;

@@ -1,4 +1,4 @@
-/* What a result says about a study that it lacks, wholly or in part. */
+/* Explains why a study, or a part of it, is missing from an analysis's result. */
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"

@@ -515,7 +515,7 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
                                                const struct evd_result_study *study, struct evd_arena *arena,
                                                struct evd_arena *scratch) {
     if (!study->is_included || data->item_count > EVD_MOST_ANALYSED_ITEMS) return NULL;
-    /* Only what evd_review_data_digest covers. */
+    /* Pass on only the settings that evd_review_data_digest covers. */
     const struct evd_review_data settings = {
         .outcomes = data->outcomes, .glossary = data->glossary, .keeps_sources = data->keeps_sources};
     struct evd_study_data *copy = EVD_NEW(arena, struct evd_study_data);

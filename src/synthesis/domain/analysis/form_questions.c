@@ -59,7 +59,7 @@ static void add_offered_outcomes(struct evd_form_data *form, const struct evd_qu
         evd_uuid_map_put(&form->offered_outcomes, evd_term_of(question->options.items[i].label, arena).key, form);
 }
 
-/* Also of outcomes that have left the list. */
+/* Adds the events of the listed outcomes, including outcomes that have been removed from the list. */
 static void add_events(struct evd_form_data *form, const struct evd_dataset_question *question,
                        struct evd_arena *arena) {
     if (question->measure != EVD_MEASURE_LISTED_OUTCOME) return;

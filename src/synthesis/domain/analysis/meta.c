@@ -132,7 +132,7 @@ static void add_other_correlations(struct evd_meta_result *result, struct evd_me
     }
 }
 
-/* Of the rows that the total has just selected. */
+/* Runs the further checks of a correlated total, on the rows that it has just selected. */
 static void survey_correlated(struct evd_meta_result *result, const struct evd_meta_table *table,
                               struct evd_arena *arena) {
     result->has_shared_samples = evd_correlated_has_shared_samples(table);

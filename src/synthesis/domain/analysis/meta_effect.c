@@ -165,7 +165,7 @@ static struct evd_meta_effect compare_means(const struct evd_meta_data *data, en
                                     .variance = a_variance / (a->mean * a->mean) + b_variance / (b->mean * b->mean)};
 }
 
-/* Of one experiment, or of several that all have counts. */
+/* The effect of a row with one experiment, or with several that all have counts. */
 static struct evd_meta_effect direct_effect(const struct evd_meta_row *row, enum evd_meta_measure measure,
                                             enum evd_meta_conventions conventions) {
     const struct evd_meta_data *data = &row->data;
@@ -211,7 +211,7 @@ static struct evd_meta_effect average_experiments(const struct evd_meta_row *row
 
 struct evd_meta_effect evd_meta_row_effect_by(const struct evd_meta_row *row, enum evd_meta_measure measure,
                                               enum evd_meta_conventions conventions) {
-    /* Only a size can transform a double arcsine back. */
+    /* Transforming a double arcsine back needs a usable sample size. */
     if (evd_meta_measure_info(measure)->scale == EVD_META_DOUBLE_ARCSINE &&
         !(row->data.intervention.n > 1e-6 && row->data.intervention.n < 1e100))
         return (struct evd_meta_effect){.estimability = EVD_META_UNUSABLE};

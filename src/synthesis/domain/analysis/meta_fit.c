@@ -309,7 +309,10 @@ static enum evd_meta_status pool_inverse_variance(const struct evd_meta_table *t
     return EVD_META_FITTED;
 }
 
-/* One group's counts that cannot differ: a single row, or rows in which nobody or everybody is a case. */
+/*
+ * Sums a single group's counts if they cannot differ between rows: there is one row, or nobody or everybody is a case.
+ * Otherwise returns false.
+ */
 static bool sum_uniform_counts(const struct evd_meta_table *table, struct evd_meta_row *ret_sum) {
     enum evd_meta_measure measure = table->settings->measure;
     if (!counts_one_group(measure, &selected_row(table, 0)->data)) return false;

@@ -71,10 +71,10 @@ struct evd_funnel_point {
     double estimate, se, variance;
 };
 
-/** Of the three or more rows that were selected last. Gives them their `funnel_se`. */
+/** The test of asymmetry on the three or more rows that were selected last. Sets their `funnel_se`. */
 struct evd_meta_egger evd_asymmetry_test_of(const struct evd_meta_table *table, struct evd_arena *arena);
 
-/** Of an estimable row. */
+/** The point in the funnel plot of an estimable row. */
 struct evd_funnel_point evd_funnel_point_of(const struct evd_meta_data *data, struct evd_meta_effect effect,
                                             enum evd_meta_measure measure);
 

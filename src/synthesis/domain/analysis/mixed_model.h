@@ -59,7 +59,10 @@ evd_uuid evd_mixed_memo_key(const char *step, const struct evd_mixed_data *data,
 bool evd_mixed_solve(const struct evd_mixed_data *data, struct evd_mixed_variances variances,
                      struct evd_mixed_fit *fit);
 
-/* Its steps, for other equations: clear, add each row, factorise (false if it is singular), and solve for `given`. */
+/*
+ * The steps of a weighted least-squares fit, for callers with their own equations: clear, add each row, factorise
+ * (false if the system is singular), and solve for `given`.
+ */
 void evd_mixed_clear(struct evd_mixed_fit *fit, size_t columns);
 void evd_mixed_add_equation(struct evd_mixed_fit *fit, const double *row, double effect, double weight);
 bool evd_mixed_factorise(struct evd_mixed_fit *fit);

@@ -127,7 +127,7 @@ struct grid {
 
 static_assert(LINE_POINTS <= PLANE_SIDE * PLANE_SIDE, "a line must fit the grid");
 
-/* It reaches the squared range of the effects. Newton's method may go further. */
+/* Fills the grid of starting variances, up to the squared range of the effects. Newton's method may go beyond that. */
 static void fill_grid(const struct search *search, struct grid *grid) {
     double lowest = INFINITY, highest = -INFINITY;
     for (size_t i = 0; i < search->data->row_count; i++) {

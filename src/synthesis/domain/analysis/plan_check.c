@@ -175,7 +175,10 @@ static void check_healthy_values(const struct evd_analysis_definition *definitio
     }
 }
 
-/* NULL if it has none. Whether the form has its question can change, so the result says that. */
+/*
+ * Why the restriction is invalid, or NULL. A missing question is reported by the result instead, because the form can
+ * change.
+ */
 static const char *fault_of_restriction(const struct evd_analysis_restriction *restriction) {
     if (restriction->from.size_bytes > 0 || restriction->to.size_bytes > 0) {
         const char *fault = range_fault(restriction->from, restriction->to);

@@ -206,7 +206,7 @@ static void add_studies(struct run *run) {
 /* Whether a change needs its direction depends on the other rows, so the studies may have to be added again. */
 static void find_rows(struct run *run) {
     if (evd_analysis_converts(&run->rules, EVD_CONVERTS_FROM_OTHERS)) {
-        add_studies(run); /* those that report their SDs */
+        add_studies(run); /* a first pass, which finds the studies that report their SDs */
         run->pooling->donors = run->rules.donors = evd_sd_donors_of(&run->rows);
     }
     struct evd_arena_mark mark = evd_arena_mark(run->rules.arena);
@@ -368,7 +368,7 @@ static bool has_effect(const struct evd_meta_result *meta) {
     return false;
 }
 
-/* That is a result of the review, and nothing that its authors could change. */
+/* Has no row any events? That is a finding of the review, not a problem that its authors could fix. */
 static bool has_no_events(const struct evd_meta_result *meta) {
     for (size_t i = 0; i < meta->row_count; i++)
         if (meta->row_results[i].effect.estimability != EVD_META_NO_EVENTS) return false;

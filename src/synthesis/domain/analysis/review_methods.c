@@ -74,7 +74,7 @@ struct evd_name evd_asymmetry_test_after(const struct evd_analysis_definition *d
     return was_proposed ? evd_proposed_asymmetry_test(definition, methods) : definition->asymmetry_test;
 }
 
-/* An analysis keeps its time, because that says what its names meant. */
+/* Applies new methods to the plan. Each analysis keeps its timestamp, because that determines what its names meant. */
 void evd_plan_choose_methods(struct evd_analysis_plan *plan, struct evd_review_methods methods, bool changes_all,
                              struct evd_arena *arena) {
     const struct evd_review_methods *earlier = evd_review_methods_of(plan);

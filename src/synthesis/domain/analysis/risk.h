@@ -21,7 +21,10 @@ struct evd_risk evd_risk_of(const struct evd_analysis_rules *rules, const struct
 /** Did ROBINS-I judge the candidate's result critical, in any form? The analysis need not name that form. */
 bool evd_candidate_is_critical(const struct evd_analysis_rules *rules, struct evd_candidate *candidate);
 
-/** Of the tool's complete assessments that apply to any time of the analysis, that with the fewest points, or NULL. */
+/**
+ * The assessment with the fewest points, among the tool's complete ones that apply to any time of the analysis, or
+ * NULL.
+ */
 const struct evd_appraised_result *evd_lowest_total_of(const struct evd_analysis_rules *rules,
                                                        const struct evd_form_data *bias_form,
                                                        const struct evd_study_data *judged, size_t tool);

@@ -264,7 +264,7 @@ static struct evd_analysis_row view_of(const struct evd_meta_row *row, const str
     return view;
 }
 
-/* With its first spelling. */
+/* Adds the subgroup unless an equal one exists, so the first spelling is kept. */
 static const struct evd_subgroup *add_subgroup(struct evd_analysis_rows *rows, struct evd_subgroup subgroup) {
     for (size_t i = 0; i < rows->subgroup_count; i++)
         if (evd_terms_equal(rows->subgroups[i].term, subgroup.term)) return &rows->subgroups[i];
@@ -284,7 +284,7 @@ static void note_subject(struct evd_analysis_rows *rows, const struct source *so
     }
 }
 
-/* What tells it from the study's other experiments: "Men, Drug 4 v Vehicle 4". */
+/* The name that distinguishes a row from its study's other experiments, such as "Men, Drug 4 v Vehicle 4". */
 static struct evd_text experiment_name(const struct evd_candidate *candidate, struct evd_arena *arena) {
     struct evd_text arms[2] = {0};
     if (candidate->stratum == NULL) return candidate->name;

@@ -84,7 +84,10 @@ bool evd_analysis_has_outcome(const struct evd_analysis_rules *rules, evd_uuid s
 /** Is it the analysis's unit, or a physical unit like it, so that it runs in the same direction? */
 bool evd_analysis_has_same_scale(const struct evd_analysis_rules *rules, struct evd_term unit);
 
-/* Of a study's times that do not count, the one that comes first here is reported. */
+/*
+ * Whether a time counts for an analysis. If none of a study's times counts, the reason that comes first here is
+ * reported.
+ */
 enum evd_time_status {
     EVD_TIME_COUNTS,
     EVD_TIME_UNSORTED, /* a window cannot place it */

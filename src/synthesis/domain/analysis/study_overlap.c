@@ -12,7 +12,7 @@ static bool share_treated_arm(const struct evd_candidate *a, const struct evd_ca
     return false;
 }
 
-/* Of two candidates in different subgroups. */
+/* How the participants of two candidates in different subgroups overlap. */
 static enum evd_analysis_overlap overlap_of(const struct evd_candidate *a, const struct evd_candidate *b,
                                             const struct evd_analysis_rules *rules) {
     if (!evd_candidates_compete(a, b)) return EVD_OVERLAP_NONE;

@@ -48,8 +48,10 @@ evd_uuid evd_label_key(const struct evd_dataset *dataset, struct evd_text label,
     return evd_name_key(evd_typed_text(label), scratch);
 }
 
-/* What the study's reviewers typed for the outcome, or nothing. It stays when a listed outcome takes its name, or joins
- * it. */
+/*
+ * The name that the study's reviewers typed for the outcome, or an empty text. Unlike the label, it does not change
+ * when a listed outcome takes over that name or is joined with it.
+ */
 static struct evd_text typed_outcome(const struct evd_elements *elements, struct evd_text label) {
     for (const struct evd_element *each = elements->items; each < elements->items + elements->count; each++) {
         const bool is_typed = each->question != NULL && each->question->kind == EVD_QUESTION_UNIT &&

@@ -44,7 +44,7 @@ static struct evd_text dispute_name(const struct evd_result_study *study, const 
     return evd_buffer_text(&name);
 }
 
-/* Such as "Events, Aspirin, 1 year, Death; Funding". It shows no value. */
+/* Names the disputed answers without their values, as in "Events, Aspirin, 1 year, Death; Funding". */
 static struct evd_text dispute_names(const struct evd_result_study *study, struct evd_items disputes, bool is_brief,
                                      struct evd_arena *arena) {
     const bool *is_covered = find_covered(disputes, arena);

@@ -174,8 +174,10 @@ static void note_linked_gold(const struct evd_form_checks *results, const struct
     note(results, study, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LINKED_GOLD, .detail = detail});
 }
 
-/* Its file said what is compared. The import adds arms such as "Placebo #2" for a study's further rows in one analysis,
- * so they must not become problems when that analysis or another is deleted. */
+/*
+ * Was the study imported with its analyses? The import then adds arms such as "Placebo #2" for further rows of one
+ * analysis. These must not become findings when an analysis is deleted.
+ */
 static bool came_with_analyses(const struct evd_result_study *study) {
     return study->study != NULL && study->study->origin != NULL && study->study->origin->has_analyses;
 }

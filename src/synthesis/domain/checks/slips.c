@@ -136,7 +136,7 @@ static struct evd_text results_of(const struct evd_effect *effect, bool rounds, 
     return evd_buffer_text(&out);
 }
 
-/* Of what the row is about, and of its own numbers. */
+/* The key of a hint's finding: a digest of what the row is about, and of its own numbers. */
 static evd_uuid key_of(const struct evd_result_study *study, const struct evd_effect *effect,
                        struct evd_arena *scratch) {
     static const enum evd_measure printed[] = {EVD_MEASURE_SD,       EVD_MEASURE_SE,          EVD_MEASURE_CI_LOWER,

@@ -200,8 +200,10 @@ static void compare_with_forms(const struct evd_study_checks *studies, const str
     }
 }
 
-/* One that the file lists as awaiting classification or ongoing needs no decision here. One that a recheck reopened
- * does. */
+/*
+ * Does the study keep the state that its file gave it? One that is awaiting classification or ongoing needs no decision
+ * here. One that a recheck has reopened does.
+ */
 static bool stands_as_imported(const struct evd_study *study, bool waits) {
     if (!evd_study_is_as_imported(study)) return false;
     const int status = study->origin->status.value;

@@ -63,7 +63,9 @@ static unsigned conversions_between(const struct evd_meta_measure_info *from, co
            (from->kind == EVD_META_R || to->kind == EVD_META_R ? EVD_META_BY_POINT_BISERIAL : 0U);
 }
 
-/* It gives the study's own effect, which the plot no longer shows. */
+/*
+ * The note on a converted row. It names the study's original measure, because the plot shows only the converted effect.
+ */
 static struct evd_text note_of(const struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_meta_measure_info *from = candidate->measure;
     const struct evd_meta_effect own = evd_meta_row_effect(&(struct evd_meta_row){.data = candidate->data}, from->id);
@@ -101,7 +103,7 @@ static struct evd_obstacle unknown_sign(const struct evd_candidate *candidate, s
     return obstacle;
 }
 
-/* Of a result that is known to be converted. */
+/* The original measure of a result that is known to be converted. */
 static const struct evd_meta_measure_info *source_of(const struct evd_study_result *result,
                                                      const struct evd_analysis_rules *rules) {
     const struct evd_meta_measure_info *source = evd_conversion_source(result, rules);
@@ -124,7 +126,7 @@ static bool needs_sign(const struct evd_study_result *result, const struct evd_a
     return from != NULL && from != rules->measure && is_by_smd(from, rules->measure);
 }
 
-/* Of two results that need a sign. */
+/* Might two results that need a sign run in opposite directions? */
 static bool may_run_opposite(const struct evd_study_result *a, const struct evd_study_result *b,
                              const struct evd_analysis_rules *rules) {
     return !evd_terms_equal(a->outcome, b->outcome) || !evd_terms_equal(a->unit, b->unit) ||

@@ -180,7 +180,10 @@ bool evd_candidate_may_become_change(const struct evd_candidate *candidate, cons
            candidate->first->type != EVD_RESULT_ESTIMATE && candidate->first->score != EVD_SCORE_CHANGE;
 }
 
-/* For all of its arms or for none, so that a change is never compared with a final score. */
+/*
+ * Turns the candidate's final scores into changes, for all its arms or for none, so that a change is never compared
+ * with a final score.
+ */
 static bool become_change(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next)
         if (each->reason != EVD_NOT_OMITTED || scores_beside(each, true, candidate, rules).result == NULL) return false;

@@ -31,7 +31,9 @@ struct evd_obstacle evd_candidate_complete(struct evd_candidate *candidate, cons
 /** Replaces its data by an estimate of the analysis's measure, if they are of another. */
 struct evd_obstacle evd_candidate_convert(struct evd_candidate *candidate, const struct evd_analysis_rules *rules);
 
-/** For one that went between odds ratios, SMDs and correlations: reverses it, or says that nobody has stated its sign.
+/**
+ * For a candidate that was converted between odds ratios, SMDs and correlations: reverses it if needed, or returns the
+ * obstacle that nobody has stated its sign.
  */
 struct evd_obstacle evd_candidate_align_sign(struct evd_candidate *candidate, const struct evd_analysis_rules *rules);
 

@@ -4,7 +4,7 @@
 
 #include "synthesis/domain/analysis/rows.h"
 
-/** In the arena of the rows' rules. An estimated SD is never among them. */
+/** The reported SDs in these rows, in the arena of the rows' rules. An estimated SD is never among them. */
 const struct evd_sd_donors *evd_sd_donors_of(const struct evd_analysis_rows *rows);
 
 struct evd_pooled_sd {

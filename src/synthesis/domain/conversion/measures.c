@@ -22,7 +22,10 @@ bool evd_measure_converts_by_risk(enum evd_meta_measure measure) {
 
 /* Odds ratios, SMDs and correlations: Chinn (2000), and Borenstein et al. (2009), chapter 7. */
 
-/* Without Hedges' correction, which makes an SMD unbiased but not what it is converted to. */
+/*
+ * Cohen's d. Hedges' correction is left out: it removes the bias of an SMD, but not that of a measure converted from
+ * it.
+ */
 static struct effect cohens_d(const struct evd_meta_arm *a, const struct evd_meta_arm *b) {
     const double n = a->n + b->n, variance = ((a->n - 1) * a->sd * a->sd + (b->n - 1) * b->sd * b->sd) / (n - 2);
     const double d = (a->mean - b->mean) / sqrt(variance);

@@ -17,12 +17,12 @@ struct evd_robust_error {
 };
 
 /**
- * Of a weighted sum of the coefficients. If only one study bears on it, or the studies agree exactly, there is no
- * robust error: `df` is then 0, and `se` is the model's own.
+ * The robust standard error of a weighted sum of the coefficients. If only one study bears on it, or the studies agree
+ * exactly, there is none: `df` is then 0, and `se` is the model's own.
  */
 struct evd_robust_error evd_robust_error_of(const struct evd_robust *robust, const double *weights);
 
-/** Of all coefficients but the first. There is none if the studies are too few for it. */
+/** The joint test of all coefficients but the first. There is none if the studies are too few for it. */
 struct evd_meta_q_test evd_robust_joint_test(const struct evd_robust *robust);
 
 #endif

@@ -127,7 +127,10 @@ static bool states_changes(const struct evd_analysis_definition *definition, evd
     return false;
 }
 
-/* One pair may have only changes, which then need no direction. Beside another pair's final scores they do. */
+/*
+ * Holds back changes from baseline that have no stated direction. Changes alone need none, but they do once any pair in
+ * the network has final scores.
+ */
 static void hold_back_undirected_changes(const struct run *run) {
     const struct evd_network_study *const end = run->network.studies + run->network.count;
     bool has_final_scores = false;

@@ -13,7 +13,7 @@ struct arm {
     struct evd_meta_arm numbers;
 };
 
-/* Those of the comparisons that have rows. */
+/* The arms of a study's comparisons, counting only comparisons that have rows. */
 struct arms {
     struct arm *items;
     size_t count, row_count;
@@ -117,7 +117,10 @@ static double sum_of_effects(const struct evd_network_study *study, const struct
     return sum;
 }
 
-/* By netmeta's own test and default tolerance, because it refuses the whole sheet otherwise. Needs every pair. */
+/*
+ * Are the study's effects consistent with each other? This uses netmeta's own test and default tolerance, because
+ * netmeta refuses the whole sheet otherwise. Needs every pair of arms.
+ */
 static bool adds_up(const struct evd_network_study *study, size_t arm_count) {
     const double tolerance = 0.001;
     for (const struct evd_network_comparison *each = study->comparisons; each < study->comparisons + study->count;

@@ -9,7 +9,9 @@ enum { HALF_NODES = 12, NODES = 2 * HALF_NODES + 1, MOST_STEPS = 100, MOST_HALVI
 enum { MOST_EVEN_NODES = 1000 }; /* on each side */
 
 static const double LARGEST_TAU = 30, LARGEST_STEP = 5;
-/* Of twice the gain in log-likelihood that a step promises. It is the square of the step in standard errors. */
+/*
+ * Thresholds for twice the gain in log-likelihood that a step promises, which is the squared step in standard errors.
+ */
 static const double CONVERGED_GAIN = 1e-9, TRUSTED_GAIN = 0.1;
 /* The gains without each row add up to about 2, so few rows can exceed it. */
 static const double SINGLE_STEP_GAIN = 0.02;
@@ -256,7 +258,7 @@ static enum ending climb(const struct evd_glmm_data *data, double least_tau, str
 }
 
 struct outline {
-    bool has_mixed_row;  /* it has cases, and others */
+    bool has_mixed_row;  /* some row has both cases and non-cases */
     double common;       /* the logit or log rate of the summed counts */
     double mean, spread; /* of the rows' own, without weights */
 };

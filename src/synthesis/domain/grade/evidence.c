@@ -170,7 +170,10 @@ static bool share_sample(const struct evd_evidence_row *a, const struct evd_evid
     return evd_uuid_equal(a->row->study_id, b->row->study_id) && a->row->sample == b->row->sample;
 }
 
-/* As at several times or for several outcomes. Then no one value stands for those participants. */
+/*
+ * Do rows on the same participants have different control values, as they do for several times or outcomes? Then no
+ * single value describes those participants.
+ */
 static bool has_several_control_values(const struct evd_evidence *evidence) {
     if (!is_correlated(evidence)) return false;
     for (const struct evd_evidence_row *own = evidence->rows; own < evidence->rows + evidence->row_count; own++)
@@ -201,7 +204,7 @@ static double control_median(const struct evd_evidence *evidence, struct evd_are
     return (values[(count - 1) / 2] + values[count / 2]) / 2;
 }
 
-/* Of all control arms together. A divided arm's parts add up to it. NaN without any. */
+/* The risk in all control arms together, or NaN without any. The parts of a divided arm add up to the whole arm. */
 static double control_overall_risk(const struct evd_evidence *evidence) {
     double events = 0, participants = 0;
     for (size_t i = 0; i < evidence->row_count; i++) {

@@ -93,7 +93,10 @@ static struct evd_composed_name parts_of(struct evd_title title) {
     return (struct evd_composed_name){.name = title.text, .outcome = title.outcome};
 }
 
-/* It changes only with one of the analysis's own outcomes. People may title it with a former name on purpose. */
+/*
+ * The analysis's title follows a rename only of one of its own outcomes, because people may put another outcome's
+ * former name there on purpose.
+ */
 static struct evd_title relabel_name(struct evd_words *words, const struct evd_analysis_definition *from,
                                      const struct evd_analysis_definition *to) {
     const struct evd_title title = evd_words_relabel_title(words, to, from->name, EVD_COMPOSED_TITLE);

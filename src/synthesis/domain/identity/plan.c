@@ -26,7 +26,10 @@ static struct evd_uuid_map *typed_names_of(struct evd_named_ids ids, struct evd_
 
 /* The sorting of outcomes. */
 
-/* It is for all forms, so a name may be an outcome of each. It is shown with the label of the first. */
+/*
+ * Relabels an outcome of the plan. The plan covers all forms, so the name may match an outcome in each. The first
+ * form's label is shown.
+ */
 static struct evd_text relabel_in_all(struct evd_words *words, struct evd_text name, bool joins) {
     struct evd_text label = {0};
     if (evd_text_is_blank(name)) return name;

@@ -62,7 +62,7 @@ static const struct evd_glossary_entry *requested(const struct evd_words *words,
     const struct evd_glossary_entry *holder = evd_glossary_holder(words->glossary, word.scope, name, words->arena);
     if (!has(&words->typed, word.key))
         return holder != NULL || !joins || has(words->kept, word.key) ? holder : evd_word_former_holder(word);
-    /* It was typed when the editor was opened. */
+    /* The name was a typed one, not a listed one, when the editor was opened. */
     return holder != NULL && joins && evd_uuid_equal(holder->first_span->key, word.key) ? holder : NULL;
 }
 

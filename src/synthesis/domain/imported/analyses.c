@@ -229,7 +229,10 @@ static struct evd_text intervention_name(const struct evd_arm_sorting *sorting, 
     return found == NULL ? EVD_TEXT("") : found->name;
 }
 
-/* Those of one outcome would otherwise have one name. */
+/*
+ * Adds the compared arms to the names of proposals that would otherwise share one, as several comparisons of one
+ * outcome do.
+ */
 static void name_comparisons(const struct evd_analysis_proposals *proposals, struct evd_arena *arena) {
     const struct evd_analysis_proposal *items = proposals->proposals.items;
     bool is_shared[EVD_LIMIT_ANALYSES] = {false};

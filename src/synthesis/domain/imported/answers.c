@@ -148,7 +148,7 @@ static struct evd_answer_value reference_to(const struct entry *entry, const str
                                      .texts = {evd_arena_copy(entry->arena, element, sizeof *element), 1}};
 }
 
-/* With whether it is a control. */
+/* Adds an arm's instance, and answers whether it is a control. */
 static const struct place *plain_arm_in(struct entry *entry, const struct place *parent,
                                         const struct evd_question *unit, const struct evd_imported_arm *arm) {
     const struct evd_imported_mapping *mapping = entry->mapping;
@@ -202,7 +202,10 @@ static struct evd_text name_in(const struct evd_names *names, int value) {
     return value == 0 ? EVD_TEXT("") : evd_name_text(names, evd_name_of(value));
 }
 
-/* What the subject says for a measure, other than its arms. */
+/*
+ * The imported text for the question with this measure, from the subject's study, outcome or result. Arms are not
+ * covered.
+ */
 static struct evd_text text_of(const struct entry *entry, const struct subject *subject, enum evd_measure measure) {
     const struct evd_imported_outcome *outcome = subject->outcome;
     const struct evd_imported_result *result = subject->result;
@@ -280,7 +283,10 @@ static void fill(struct entry *entry, const struct place *place, struct subject 
     }
 }
 
-/* What tells instances of one name apart: their descriptions, and for a row of results its place in the file. */
+/*
+ * A key that distinguishes instances of one name. It is made from their descriptions or, for a row of results, from its
+ * position in the file.
+ */
 static evd_uuid variant_of(const struct entry *entry, const struct evd_question *unit, const struct subject *subject,
                            bool is_row) {
     const struct evd_imported_mapping *mapping = entry->mapping;

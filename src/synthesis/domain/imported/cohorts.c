@@ -55,7 +55,10 @@ static bool may_have_active_co_treatment(const struct evd_cohort *own, const str
     return false;
 }
 
-/* Those of its treatments that some treated cohort gets too, unless that may be a control itself. */
+/*
+ * The treatments of `own` that a cohort with an active treatment also gets. Cohorts that may themselves be controls are
+ * ignored.
+ */
 static struct evd_procedures co_treatments_of(const struct evd_cohort *own, const struct evd_cohort *cohorts,
                                               const bool *is_in_doubt, size_t count, struct evd_arena *arena) {
     struct evd_procedures found = {EVD_NEW_ARRAY(arena, struct evd_procedure, own->treatments.count), 0};

@@ -169,7 +169,8 @@ void evd_imported_losses_list(const struct evd_imported_losses *losses, struct e
             .where = items[first].definition->name,
             .reason = evd_names_join(sentence_of(&items[first], count, losses->arena), "",
                                      rows_of(project, named, count, losses->arena), losses->arena)};
-        /* In a full list it takes the place of a single row, because nothing else says what a plot lacks. */
+        /* If the list is full, this entry replaces one about a single row, because nothing else says what a plot
+         * lacks. */
         const size_t listed = project->omission_count;
         if (listed >= EVD_IMPORTED_LISTED_OMISSIONS && replaced < EVD_IMPORTED_LISTED_OMISSIONS / 4)
             project->omission_count = EVD_IMPORTED_LISTED_OMISSIONS / 2 + replaced++;

@@ -24,7 +24,7 @@ struct evd_imported_mapping {
     struct evd_uuid_map options;
 };
 
-/** By its label or its id, in any case. */
+/** Is `name` the question's label or id, ignoring case? */
 bool evd_imported_is_named(const struct evd_question *question, struct evd_text name);
 
 /** Unlike a form's label without a rating, a file can also name "Not applicable". */

@@ -96,7 +96,7 @@ static bool check_answers(struct planning *planning, const struct evd_imported_s
     return errors.count == 0;
 }
 
-/* As the reader of reports would after the import. */
+/* Adds a study's answers to the review's data, as the report reader would after the import. */
 static void add_data(struct planning *planning, size_t at, const struct evd_imported_answers *answers) {
     struct evd_arena *scratch = planning->scratch;
     const struct evd_annotation_revision **revisions =

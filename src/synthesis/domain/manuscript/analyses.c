@@ -19,7 +19,10 @@ struct evd_text evd_analysis_kept_number(const struct evd_analysis *stored,
     return stored->number.size_bytes > 0 ? stored->number : number_in(stored->definition->name);
 }
 
-/* Only from 1.1 on, because a title may also begin with a dose. */
+/*
+ * Do the titles begin with distinct analysis numbers? The first must be 1.1, because a title may also begin with a
+ * dose.
+ */
 static bool have_own_numbers(struct evd_written_analyses analyses) {
     for (size_t i = 0; i < analyses.count; i++)
         for (size_t at = 0; at < i && analyses.items[i].number.size_bytes > 0; at++)
@@ -35,7 +38,10 @@ static uint64_t group_of(struct evd_text number) {
     return evd_text_to_u64(digits, &group) ? group : 0;
 }
 
-/* Their prediction intervals may differ, by the method alone. */
+/*
+ * Do two analyses print the same total? Prediction intervals are not compared, because the method alone can make them
+ * differ.
+ */
 static bool have_same_total(const struct evd_written_analysis *a, const struct evd_written_analysis *b) {
     return a->has_total && evd_text_equal(a->estimate, b->estimate) && a->i2_percent == b->i2_percent &&
            evd_text_equal(a->sides, b->sides);

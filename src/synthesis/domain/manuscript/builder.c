@@ -289,7 +289,7 @@ static void begin_block(struct evd_builder *builder) {
                                           .size_bytes = builder->size_bytes};
 }
 
-/* It needs no room, so that nothing is left out unnamed. */
+/* Adds the gap that names something left out. It ignores the size limit, so that no omission goes unmentioned. */
 static void add_left_out(struct evd_builder *builder, struct evd_manuscript_run gap) {
     struct evd_manuscript_block *block = add_block(builder, EVD_BLOCK_PARAGRAPH);
     *EVD_LIST_APPEND(builder->arena, block->runs) = gap;

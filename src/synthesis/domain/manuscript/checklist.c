@@ -142,7 +142,7 @@ static void survey_block(struct survey *survey, const struct evd_manuscript_bloc
         }
 }
 
-/* With the sections below it. False if there is no such section. */
+/* Surveys the section with this id and its subsections. False if there is no such section. */
 static bool survey_section(struct survey *survey, const struct evd_manuscript *manuscript, struct evd_text id) {
     const struct evd_manuscript_section *first = NULL;
     for (size_t i = 0; i < manuscript->sections.count; i++) {
@@ -160,7 +160,7 @@ static enum evd_checklist_status status_of(struct survey survey) {
     return survey.has_gap ? EVD_CHECKLIST_PARTIAL : EVD_CHECKLIST_FILLED;
 }
 
-/* The caller gives it its letter, if it has one. */
+/* One item's row of the checklist. The caller adds the item's letter, if it has one. */
 static struct evd_checklist_part row_of(const struct evd_manuscript *manuscript, const struct item *item,
                                         struct evd_arena *arena) {
     struct evd_checklist_part row = {.topic = evd_text_from(item->topic),

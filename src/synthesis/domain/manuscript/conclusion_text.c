@@ -57,7 +57,7 @@ static const char *agent(const struct sentence *sentence) {
     return PRINT(sentence, "the %s", sentence->words.treated);
 }
 
-/* Only a claim about a difference has room for the phrases. */
+/* Does the claim itself name the two sides? Only a claim about a difference has room for them. */
 static bool claim_has_sides(const struct sentence *sentence) {
     const struct evd_conclusion *conclusion = sentence->conclusion;
     if (sentence->subject->comparator.size_bytes == 0) return false;
@@ -65,8 +65,8 @@ static bool claim_has_sides(const struct sentence *sentence) {
 }
 
 /*
- * What stands before the colon: the outcome with its time, subgroup, restriction, assumed risk and comparison. Empty if
- * the heading states all of that.
+ * The part of a conclusion before the colon: the outcome with its time, subgroup, restriction, assumed risk and
+ * comparison. Empty if the heading states all of that.
  */
 static const char *lead_of(const struct sentence *sentence, struct evd_conclusion_heading heading) {
     const struct evd_conclusion_subject *subject = sentence->subject;

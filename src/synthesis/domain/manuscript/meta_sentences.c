@@ -295,7 +295,7 @@ void evd_meta_add_method_cautions(const struct evd_meta_result *result, size_t i
     evd_correlated_add_caution(evd_meta_fit_at(result, index), subject, out);
 }
 
-/* Of a subgroup. The index after the last one gives the total. */
+/* Adds the cautions about one subgroup's fit. The index after the last subgroup gives those of the total. */
 static void add_fit_cautions(const struct evd_meta_result *result, size_t index, const char *subject,
                              struct evd_sentences *out) {
     const struct evd_meta_format format = evd_meta_format_of(result, out->arena);

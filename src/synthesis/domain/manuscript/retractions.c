@@ -158,7 +158,7 @@ void evd_retractions_write_methods(const struct evd_retraction_facts *facts, str
     }
     write_lookup(facts, builder);
     const struct evd_text warning = evd_retraction_list_warning(check->rows, check->newest_date, check->loaded_at);
-    /* It is no gap, because the reader's page would hide it. */
+    /* Print the warning as text, because the reader's page hides gaps. */
     if (warning.size_bytes > 0) evd_builder_print(builder, EVD_TEXT_FMT " ", EVD_TEXT_ARG(warning));
     write_lookup_limits(facts, builder);
 }

@@ -301,7 +301,10 @@ static bool has_time_point(const struct evd_analysis_definition *definition) {
     return definition->window != NULL;
 }
 
-/* Its window has no limits, and it lists only times that a window cannot place, such as "End of treatment". */
+/*
+ * Does the analysis take each study's longest follow-up? Then its window has no limits, and it lists only times that a
+ * window cannot place, such as "End of treatment".
+ */
 static bool takes_longest(const struct evd_analysis_definition *definition) {
     const struct evd_time_window *window = definition->window;
     for (size_t i = 0; i < definition->times.count; i++)

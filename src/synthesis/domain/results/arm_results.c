@@ -17,7 +17,10 @@
 #define ASKS_RESULT (EVD_ARM_RESULTS | EVD_STUDY_RESULTS | EVD_MEASURES(SD) | EVD_MEASURES(SE))
 #define NAMING      (EVD_MEASURES(OUTCOME) | EVD_MEASURES(TIME) | EVD_MEASURES(SUBGROUP))
 
-/* Its measure as a set. A question that makes elements asks nothing of the one it is in, and `control` is a boolean. */
+/*
+ * The question's measure, as a set. It is empty for a question that makes elements, and for a `control` question that
+ * is not boolean.
+ */
 static uint64_t what_it_asks(enum evd_measure measure, int kind, bool is_split) {
     if (kind == EVD_QUESTION_UNIT || is_split) return 0;
     return measure == EVD_MEASURE_CONTROL && kind != EVD_QUESTION_BOOLEAN ? 0 : EVD_MEASURE_BIT(measure);

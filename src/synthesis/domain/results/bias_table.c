@@ -89,7 +89,10 @@ static void judge(const struct evd_bias_form *form, const struct evd_element *el
     if (row->is_complete) row->risk = risk_of(tool, row);
 }
 
-/* As in the effect table, so that an analysis finds the judgements of an outcome that was renamed or assigned later. */
+/*
+ * The element's name as the effect table has it, so that an analysis finds the judgements of an outcome that was
+ * renamed or assigned later.
+ */
 static struct evd_text name_of(const struct evd_element *element) {
     const struct evd_dataset_option *listed = evd_element_listed_outcome(element);
     if (element->identity != NULL && element->identity->title.size_bytes > 0) return element->identity->title;

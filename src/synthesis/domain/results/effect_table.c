@@ -16,7 +16,7 @@ struct controls {
     size_t count;
 };
 
-/* Of one element. */
+/* An element's role in its study's comparisons. */
 struct role {
     bool is_control, is_sham, has_results;
     const struct evd_element *control;  /* that this arm is compared with */
@@ -98,7 +98,7 @@ static int compare_subjects(const struct evd_found_result *a, const struct evd_f
     return order != 0 ? order : (int)a->result.type - (int)b->result.type;
 }
 
-/* Those that lack the arm they need come first. */
+/* Orders results by subject, arm and covariates. Results that still need a control come first. */
 static int compare_without_arm(const struct evd_found_result *a, const struct evd_found_result *b) {
     bool a_lacks = evd_result_needs_control(&a->result), b_lacks = evd_result_needs_control(&b->result);
     if (a_lacks || b_lacks) return b_lacks - a_lacks;
@@ -163,7 +163,8 @@ static void mark_reversed(const struct pairing *pairing, struct evd_found_result
 static void count_shared_estimates(struct evd_found_result *results, size_t count) {
     for (size_t first = 0, end = 0; first < count; first = end) {
         size_t usable = 0;
-        const struct evd_text *last_arm = NULL; /* its estimates with other covariates are the same comparison */
+        /* an arm's estimates with different covariates count as one comparison */
+        const struct evd_text *last_arm = NULL;
         for (; end < count && compare_subjects(&results[first], &results[end]) == 0; end++) {
             if (results[end].reason != EVD_NOT_OMITTED) continue;
             usable += last_arm == NULL || !evd_text_equal(*last_arm, results[end].result.subject.arm);

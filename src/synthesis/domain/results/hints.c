@@ -46,7 +46,7 @@ static double pooled_sd(const struct evd_hint_row *row) {
     return sqrt((a->size * a->sd * a->sd + b->size * b->sd * b->sd) / (a->size + b->size));
 }
 
-/* One arm's term of the difference. */
+/* One arm's contribution to the effect, which is the difference of two such terms. */
 static struct effect term_of(const struct evd_hint_row *row, struct evd_hint_arm arm, enum evd_meta_measure scale) {
     double events = arm.value + 0.5, all = arm.size + 1, risk = events / all;
     if (row->type == EVD_RESULT_RATE)
@@ -78,7 +78,7 @@ struct position {
     size_t count, at;
 };
 
-/* Of one value from each other study. */
+/* Statistics of a row's peers, with one value from each other study. */
 struct peers {
     size_t count;
     double median, spread, least, most; /* the spread is a robust SD */
@@ -341,7 +341,10 @@ static void compare_with_peers(struct evd_hint_row *const *sorted, size_t count)
     }
 }
 
-/* Of every member that compare_with_peers reads, apart from those that evd_hints_find derives from these. */
+/*
+ * The memo's key: a digest of every member that compare_with_peers reads, except those that evd_hints_find derives from
+ * the others.
+ */
 static evd_uuid memo_key_of(struct evd_hint_row *const *sorted, size_t count) {
     struct evd_sha256_running running;
     evd_sha256_begin(&running);

@@ -55,7 +55,7 @@ static void add_outcome(struct evd_marks *marks, const struct evd_result_subject
     marks->outcomes = evd_list_put(arena, marks->outcomes, &marks->outcome_count, sizeof *subject, NULL, subject);
 }
 
-/* For a table that only the reviewer has. False if the dispute is in no such table. */
+/* Marks a dispute in an outcome table that only the reviewer has. False if the dispute is in no such table. */
 static bool add_new_table(struct evd_marks *marks, const struct evd_dataset *dataset, const struct evd_item *dispute,
                           struct evd_arena *arena) {
     const struct evd_dataset_question *list = evd_dataset_question(dataset, dispute->list);

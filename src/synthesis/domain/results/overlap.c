@@ -24,7 +24,7 @@ static bool may_be_one_arm(struct evd_text a, struct evd_text b) {
     return a.size_bytes == 0 || b.size_bytes == 0 || evd_text_equal(a, b);
 }
 
-/* Of two rows with one key. */
+/* Might two rows with the same key be about the same arm? */
 static bool may_share_arm(const struct evd_result *a, const struct evd_result *b) {
     if (evd_result_needs_control(a) || may_be_one_arm(a->subject.arm, b->subject.arm)) return true;
     return a->type == EVD_RESULT_ESTIMATE && may_be_one_arm(evd_result_reported(a, EVD_MEASURE_COMPARATOR),

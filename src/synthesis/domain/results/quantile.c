@@ -76,7 +76,9 @@ static double tail_of(double statistic, int64_t degrees) {
                                          : evd_t_p_value(statistic, degrees);
 }
 
-/* It searches by p itself, because 1 - p loses a small one. */
+/*
+ * The statistic whose upper tail is `p`, by bisection. It compares tails directly, because 1 - p rounds a small p away.
+ */
 static double statistic_of(double p, int64_t degrees) {
     double low = -50, high = 50; /* logarithms */
     for (int i = 0; i < BISECTIONS; i++) {

@@ -14,7 +14,10 @@ double evd_t_critical_value(double level, int64_t degrees);
 double evd_normal_p_value(double z);
 double evd_t_p_value(double t, int64_t degrees);
 
-/** Their inverses: the positive z, and the positive t, for 0 < p < 1. The time does not grow with `degrees`. */
+/**
+ * Inverses of the p-values above: the positive z, and the positive t, for 0 < p < 1. The time does not grow with
+ * `degrees`.
+ */
 double evd_normal_of_p_value(double p);
 double evd_t_of_p_value(double p, int64_t degrees);
 

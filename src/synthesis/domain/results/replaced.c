@@ -6,7 +6,10 @@
 #include "evidenced/domain/forms/measure.h"
 #include "evidenced/records/keys.h"
 
-/* Not where several questions of one measure ask different things: domains of bias, and results that a label names. */
+/*
+ * Can another question with the same measure replace this one? Not where such questions ask different things, as
+ * domains of bias do, and results that are named by their label.
+ */
 static bool can_be_replaced(const struct evd_dataset *dataset, const struct evd_dataset_question *question) {
     if (question == NULL || question->measure == EVD_NONE_OF_measure || question->kind == EVD_QUESTION_UNIT ||
         question->split || evd_measure_is_in(question->measure, EVD_MEASURES(BIAS_DOMAIN) | EVD_MEASURES(BIAS_OVERALL)))
@@ -40,7 +43,10 @@ static const struct evd_dataset_question *group_of(const struct evd_dataset *dat
     return group == NULL || group->measure == EVD_MEASURE_ARM ? NULL : group;
 }
 
-/* Its measure, and the names of its outcome and time. Unlike a path, that is the same in a group that took over. */
+/*
+ * A key for what an answer means: its measure, and the names of its outcome and time. Unlike the answer's path, the key
+ * is the same in a group that has replaced the original one.
+ */
 static evd_uuid meaning_of(const struct evd_dataset *dataset, const struct evd_annotation_revision *revision,
                            const struct evd_uuid_map *names) {
     evd_uuid key = {.bytes = {(uint8_t)evd_dataset_question(dataset, revision->question)->measure}};

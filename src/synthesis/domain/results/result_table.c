@@ -136,7 +136,10 @@ struct answers {
     size_t count; /* more than one only for a split question */
 };
 
-/* In the element, or in the nearest one above it. An element's answers are in the order of their columns. */
+/*
+ * The answers to the question in this element, or else in the nearest one above it. An element's answers are sorted by
+ * column.
+ */
 static struct answers answers_to(const struct evd_element *element, const struct evd_dataset_question *question) {
     for (; element != NULL; element = element->parent) {
         size_t first = 0, end = element->answer_count;

@@ -28,7 +28,10 @@ static bool is_critical_under(const struct evd_analysis_rules *rules, evd_uuid s
     return evd_candidate_is_critical(rules, &candidate);
 }
 
-/* In an analysis of just this outcome and time, or in a stored one that says which assessments apply to it. */
+/*
+ * Is the result at critical risk of bias? That is tested in an analysis of just its outcome and time, and in each
+ * stored analysis that says which assessments apply to it.
+ */
 static bool is_critical_result(const struct evd_review_data *data, const struct evd_analysis_plan *plan,
                                const struct evd_form_data *form, evd_uuid study, const struct evd_study_result *result,
                                struct evd_arena *scratch) {

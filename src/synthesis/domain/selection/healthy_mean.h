@@ -13,7 +13,7 @@
 struct evd_obstacle evd_candidate_take_healthy_mean(struct evd_candidate *candidate,
                                                     const struct evd_analysis_rules *rules);
 
-/** Of a pooled candidate: notes a stated value, and warns if the 95 % interval of the deficit includes 0. */
+/** For a pooled candidate, notes a stated healthy value, and warns if the 95 % interval of the deficit includes 0. */
 void evd_candidate_note_deficit(const struct evd_candidate *candidate, const struct evd_analysis_rules *rules,
                                 struct evd_analysis_study *study);
 

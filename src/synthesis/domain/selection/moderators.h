@@ -37,7 +37,10 @@ struct evd_moderators evd_moderators_of(const struct evd_analysis_definition *de
 void evd_moderators_add_values(struct evd_moderators *moderators, const struct evd_analysis_rules *rules,
                                const struct evd_form_data *bias_form);
 
-/** Of a moderator about the study. Empty without a year, or without a complete appraisal: neither is 0. */
+/**
+ * The study's value of a moderator that describes whole studies. It is empty, and not 0, if the year or a complete
+ * appraisal is missing.
+ */
 struct evd_trait evd_study_trait(const struct evd_moderators *moderators, const struct evd_study_data *study,
                                  size_t at);
 

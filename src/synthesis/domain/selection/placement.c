@@ -24,7 +24,10 @@ bool evd_placements_are_opposite(const struct evd_placement *a, const struct evd
     return evd_placement_is_compared(a) && evd_placement_is_compared(b) && a->side != b->side;
 }
 
-/* One paper's sham may have the name of another's control. It is never combined with the control of its own arms. */
+/*
+ * Takes a sham out of the comparator if its own arms have a real control there. It can land there because one paper's
+ * sham may have the name of another paper's control.
+ */
 static void set_shams_aside(const struct evd_placements *placed) {
     const struct evd_study_arm *arms = placed->study->arms;
     for (size_t i = 0; i < placed->study->arm_count; i++) {
@@ -94,7 +97,10 @@ static bool may_be_treated(const struct evd_placement *placement) {
     return placement->side == EVD_SIDE_INTERVENTION || placement->side == EVD_SIDE_UNSORTED;
 }
 
-/* Of the treated arms that are compared with `control`, or of all if that is NULL. Without any, the study's. */
+/*
+ * The best eligibility among the treated arms that are compared with `control`, or among all if that is NULL. Without
+ * such arms, the study's own.
+ */
 static enum evd_eligibility best_eligibility(const struct evd_placements *placed, const struct evd_study_arm *control) {
     enum evd_eligibility best = EVD_INELIGIBLE;
     bool has_any = false;

@@ -51,8 +51,8 @@ bool evd_result_is_of_comparator(const struct evd_analysis_rules *rules, evd_uui
                                  const struct evd_study_result *result);
 
 /**
- * By its own descriptions, and those of its deciding arm or else of the study. A control's result leaves with the arms
- * that it serves.
+ * A result's eligibility, by its own descriptions and by those of its deciding arm, or else of the study. A control's
+ * result is excluded together with the arms that it serves.
  */
 enum evd_eligibility evd_result_eligibility(const struct evd_placements *placed, const struct evd_study_result *result);
 

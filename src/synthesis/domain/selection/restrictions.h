@@ -4,7 +4,7 @@
 
 #include "synthesis/domain/selection/moderators.h"
 
-/* Of several restrictions, the one that gives the last of these decides. */
+/* Whether a study meets a restriction. Among several restrictions, the greatest of these values decides. */
 enum evd_eligibility {
     EVD_ELIGIBLE,
     EVD_ELIGIBILITY_UNANSWERED, /* it lacks the answer, or has a choice that the form no longer offers */
@@ -26,7 +26,7 @@ struct evd_restrictions {
 struct evd_restrictions evd_restrictions_of(const struct evd_analysis_definition *definition,
                                             struct evd_moderators moderators);
 
-/** Of an arm of the intervention. With `arm` NULL, only the questions about the study count. */
+/** The eligibility of an arm of the intervention. With `arm` NULL, only the questions about the study count. */
 enum evd_eligibility evd_eligibility_of(const struct evd_restrictions *restrictions, const struct evd_study_data *study,
                                         const struct evd_study_arm *arm);
 
@@ -34,14 +34,20 @@ enum evd_eligibility evd_eligibility_of(const struct evd_restrictions *restricti
 enum evd_eligibility evd_eligibility_of_result(const struct evd_restrictions *restrictions,
                                                const struct evd_study_result *result);
 
-/** Of two controls: has the first a kept answer, and the second another one to the same question? */
+/**
+ * Do the restrictions prefer the first control? They do if it has an answer that they keep, and the second has another
+ * answer to the same question.
+ */
 bool evd_restrictions_prefer(const struct evd_restrictions *restrictions, const struct evd_study_arm *first,
                              const struct evd_study_arm *second);
 
 /** "Species: Mouse or Rat; Dose: 5 to 10". Empty without restrictions. */
 struct evd_text evd_restrictions_words(const struct evd_restrictions *restrictions, struct evd_arena *arena);
 
-/** The same for definitions that keep the same answers, in whatever order they list them. Nil without restrictions. */
+/**
+ * A digest that is equal for definitions that keep the same answers, in whatever order they list them. Nil without
+ * restrictions.
+ */
 evd_uuid evd_restrictions_digest(const struct evd_analysis_definition *definition, struct evd_arena *scratch);
 
 #endif

@@ -10,7 +10,7 @@ void evd_correlated_rows_link(struct evd_analysis_rows *rows, size_t first);
 /* The doses, times and other terms that some of a study's rows have. With it, naming a row takes constant time. */
 struct evd_row_terms;
 
-/** Of one subgroup's rows, and of all rows of a study's parts. In the arena. */
+/** The terms of one subgroup's rows, and of all rows of a study's parts. In the arena. */
 const struct evd_row_terms *evd_row_terms_of_subgroup(struct evd_candidates rows, struct evd_arena *arena);
 const struct evd_row_terms *evd_row_terms_of_study(const struct evd_study_parts *parts, struct evd_arena *arena);
 

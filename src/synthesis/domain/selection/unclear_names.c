@@ -112,7 +112,10 @@ static void check_renamed_arms(const struct search *search, const struct evd_stu
 
 /* Subgroups and times. */
 
-/* Do the other subgroups of its arm and time speak against it? They may divide everybody in several ways. */
+/*
+ * Might this result, which is named like a total, be only a part? The sizes of the other subgroups of its arm and time
+ * decide. They may divide the participants in several ways.
+ */
 static bool may_be_part(const struct search *search, const struct evd_study_data *study,
                         const struct evd_study_result *whole, struct evd_text name) {
     double sum = 0, most = 0;
@@ -203,7 +206,7 @@ static void check_joined_descriptions(const struct search *search, const struct 
     }
 }
 
-/* In a fixed order, because a finding's old id is tied to its words. */
+/* Quotes both names in a fixed order, because a finding's old id depends on its words. */
 static const char *both_names(struct evd_text a, struct evd_text b, struct evd_arena *arena) {
     const struct evd_text first = evd_text_compare(a, b) < 0 ? a : b, second = evd_text_compare(a, b) < 0 ? b : a;
     return evd_text_print(arena, QUOTED " and " QUOTED, EVD_TEXT_ARG(first), EVD_TEXT_ARG(second)).bytes;

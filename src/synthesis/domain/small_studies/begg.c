@@ -48,7 +48,9 @@ static double inversions_tail(size_t count, size_t most, struct evd_arena *arena
     return chances[most];
 }
 
-/* Of concordant less discordant pairs, if there is no correlation. */
+/*
+ * The variance of Kendall's score, concordant minus discordant pairs, if there is no correlation. Corrected for ties.
+ */
 static double score_variance(double n, struct ties x, struct ties y) {
     return (n * (n - 1) * (2 * n + 5) - x.spread - y.spread) / 18 + 2 * x.pairs * y.pairs / (n * (n - 1)) +
            x.triples * y.triples / (9 * n * (n - 1) * (n - 2));

@@ -33,7 +33,7 @@ static enum evd_meta_model model_of(enum evd_meta_model model) {
     return info->is_nested ? EVD_META_REML : info->regression_model;
 }
 
-/* Of the effect on its standard error. The sign of the slope tells the side. */
+/* Regresses the effects on their standard errors. The sign of the slope shows on which side studies are missing. */
 static struct evd_meta_regression regress(const struct evd_meta_result *result, enum evd_meta_model model,
                                           struct evd_arena *arena) {
     const size_t count = result->total_row_count;
@@ -68,7 +68,7 @@ static struct funnel funnel_of(const struct evd_meta_result *result, enum evd_me
     return funnel;
 }
 
-/* Of the first points. The mean is NaN if REML does not converge. */
+/* Pools the funnel's first `count` points. The mean is NaN if REML does not converge. */
 static struct evd_meta_sums pool(struct funnel *funnel, size_t count) {
     struct evd_meta_sample *sample = &funnel->sample;
     double tau2 = 0;

@@ -147,7 +147,10 @@ static bool have_other_results(const struct evd_grade_conclusion *before, const 
     return before->result_keys.count > 0 && after->result_keys.count > 0;
 }
 
-/* In their length or their numbers, or in their names if the results are others too. */
+/*
+ * Do two conclusions' times differ in length or in their numbers? Different names alone count only if the results
+ * differ too.
+ */
 static bool times_differ(const struct evd_grade_conclusion *earlier, const struct evd_grade_conclusion *later,
                          struct evd_arena *arena) {
     const struct evd_text before = earlier->time, after = later->time;
@@ -215,7 +218,7 @@ static struct evd_text effect_text(const struct evd_grade_conclusion *conclusion
                           directions[direction]);
 }
 
-/* Its sentence, or else its parts. May be empty. */
+/* The conclusion's sentence or, without one, a text made from its effect. May be empty. */
 static struct evd_text claim_of(const struct evd_grade_conclusion *conclusion, struct evd_arena *arena) {
     return conclusion->statement.size_bytes > 0 ? conclusion->statement : effect_text(conclusion, arena);
 }
@@ -231,14 +234,17 @@ static struct evd_text text_of(const struct evd_grade_conclusion *conclusion, st
     return joined(claim_of(conclusion, arena), certainty, arena);
 }
 
-/* Of two whose parts do not differ: is that because they agree, and not because a part is unknown? */
+/* For two conclusions whose parts do not differ: do they really agree, or is a part merely unknown? */
 static bool parts_agree(const struct evd_grade_conclusion *was, const struct evd_grade_conclusion *is) {
     return is->certainty.value == EVD_CERTAINTY_VERY_LOW ||
            (was->size.value == EVD_CONCLUDES_TRIVIAL && is->size.value == EVD_CONCLUDES_TRIVIAL) ||
            (was->direction.value != 0 && was->direction.value == is->direction.value);
 }
 
-/* Of two current ratings whose parts do not differ. Returns whether they are known to conclude the same. */
+/*
+ * Compares the claims of two current ratings whose parts do not differ. Returns whether they are known to conclude the
+ * same.
+ */
 static bool compare_claims(struct evd_conclusion_change *change, struct evd_arena *arena) {
     assert(change->parts.count == 0);
     if (parts_agree(change->before, change->after)) return true;

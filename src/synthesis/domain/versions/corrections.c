@@ -213,7 +213,10 @@ static int by_result_and_arm(const void *a, const void *b) {
     return order != 0 ? order : (left->position > right->position) - (left->position < right->position);
 }
 
-/* Those from `first_byte` on. A study's results come in the order of their random ids. */
+/*
+ * Sorts the corrections from `first_byte` on by result and arm, because a study's results arrive in the order of random
+ * ids.
+ */
 static void sort_corrections(struct evd_buffer *out, size_t first_byte, struct evd_arena *scratch) {
     const size_t count = (out->size_bytes - first_byte) / sizeof(struct evd_number_correction);
     if (count < 2) return;

@@ -34,7 +34,7 @@ struct evd_pooling *evd_pooling_without(const struct evd_pooling *pooling, const
     const struct evd_uuids analysed = with_rows(pooling, studies, arena);
     if (analysed.count == 0) return NULL;
     if (evd_uuids_match(analysed, pooling->retracted)) return pooling->without_retracted;
-    /* Also those without rows, which could get some once the others are gone. */
+    /* Exclude retracted studies without rows too, because they could gain rows once the others are gone. */
     return evd_analysis_pool_totals(excluding(pooling->view.analysis, studies, arena), plan, data, arena);
 }
 

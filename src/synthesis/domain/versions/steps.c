@@ -11,7 +11,7 @@
 
 #include <assert.h>
 
-/* One analysis of some data. */
+/* One point in the sequence of changes: an analysis's result on one state of the data. */
 struct stop {
     struct evd_text restricted_to;
     const struct evd_analysis_result *result;
@@ -37,7 +37,7 @@ struct run {
 
 static struct stop stop_at(const struct evd_analysis_result *result, struct evd_meta_format format,
                            struct evd_arena *arena) {
-    format.arena = arena; /* it outlives the scratch memory in which it was chosen */
+    format.arena = arena; /* the format must outlive the scratch arena in which it was chosen */
     return (struct stop){.result = result, .totals = evd_pooled_totals_of(result, &format, arena), .format = format};
 }
 
@@ -54,7 +54,10 @@ static struct stop stop_of(const struct evd_analysis *analysis, struct evd_revie
     return stop;
 }
 
-/* What a version printed, with the later labels of its subgroups so that they are found again. */
+/*
+ * A saved version's result, with its subgroups renamed to their later labels, so that they match those of the later
+ * result.
+ */
 static struct stop relabelled(const struct run *run, const struct evd_analysis *earlier, struct stop stop) {
     const struct evd_analysis_definition *definition = earlier->definition;
     const struct evd_analysis_result *from = stop.result;
@@ -103,7 +106,7 @@ struct study_rows {
     size_t count;
 };
 
-/* By the id that each study has at the later time. A study's rows follow each other. */
+/* Indexes the result's rows by the id that their study has at the later time. A study's rows are adjacent. */
 static struct evd_uuid_map rows_by_study(const struct run *run, const struct evd_analysis_result *result) {
     struct evd_uuid_map map;
     evd_uuid_map_init(&map, run->scratch, result->rows.count + 1);

@@ -8,7 +8,10 @@
 #define SLIGHT_SHARE 0.01 /* of the weight */
 #define LARGEST_END  1e29 /* and its inverse on a logarithmic axis: see evd_axis_cover */
 
-/* As values of the axis. A logarithmic one has no place for a rate of 0, so only the upper limit of that counts. */
+/*
+ * Converts an interval to values of the axis. A logarithmic axis cannot show a rate of 0, so that is drawn from its
+ * upper limit alone.
+ */
 static struct evd_meta_shown on_axis(const struct evd_forest_layout *layout, struct evd_meta_shown shown) {
     if (layout->axis.is_logarithmic && shown.is_exact && shown.estimate == 0)
         shown.lower = shown.estimate = shown.upper / 10;

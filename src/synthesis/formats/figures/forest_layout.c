@@ -83,7 +83,7 @@ static void split_label(struct evd_forest_line *line, const struct evd_meta_row 
     line->label = name;
 }
 
-/* Of a subgroup, or of all rows if it is NULL. */
+/* The plot's line for a subgroup's total, or for the overall total if `subgroup` is NULL. */
 static struct evd_forest_line total_line(const struct evd_meta_result *result, const struct evd_meta_subgroup *subgroup,
                                          const struct evd_meta_format *format) {
     const struct evd_meta_fit *fit = subgroup != NULL ? &subgroup->fit : &result->overall;

@@ -29,7 +29,7 @@ struct sketch {
     int y; /* the top of the next line */
 };
 
-/* As at the full plot's font size, which leaves room for a wider fallback font. */
+/* The text's width at the full plot's font size, which leaves room for a wider fallback font. */
 static int width_of(struct evd_text text) {
     return evd_svg_text_width(text) + FONT_SIZE / 2;
 }

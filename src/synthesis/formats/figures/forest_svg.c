@@ -156,7 +156,7 @@ static void draw_remark(struct drawing *drawing, const char *attributes, const c
         evd_plot_paragraph(drawing->out, FOREST_MARGIN, drawing->y, drawing->layout->axis.start, attributes, text);
 }
 
-/* As they are printed. */
+/* Is the number outside the interval? One that is printed like the nearest limit counts as inside. */
 static bool is_outside(double number, struct evd_meta_interval interval, struct evd_arena *arena) {
     if (number >= interval.lower && number <= interval.upper) return false;
     const double limit = number < interval.lower ? interval.lower : interval.upper;

@@ -119,7 +119,10 @@ static void draw_cells(const struct plot *plot, const char *label, const struct 
     evd_buffer_add_text(out, EVD_TEXT("</g>\n"));
 }
 
-/* One study's rows in several subgroups have the same label. */
+/*
+ * A line's label. It names the subgroup where one study's rows in several subgroups would otherwise have the same
+ * label.
+ */
 static const char *label_of(const struct evd_meta_result *result, size_t index, struct evd_arena *arena) {
     const struct evd_meta_row *row = &result->rows[index];
     if (evd_meta_model_of(&result->settings)->is_correlated && row->study_label.size_bytes > 0)
@@ -157,7 +160,7 @@ static void draw_whole(const struct plot *plot, const struct evd_meta_fit *fit, 
     draw_cells(plot, "None", fit, strip);
 }
 
-/* Of a subgroup. The index after the last one gives the total. */
+/* Draws one subgroup's lines. The index after the last subgroup draws those of the total. */
 static void draw_section(const struct plot *plot, const size_t *order, size_t whole, struct evd_strip *strip) {
     const struct evd_meta_result *result = plot->result;
     size_t count = 0;
@@ -188,7 +191,9 @@ static int by_estimate(const void *left, const void *right) {
     return (a->place > b->place) - (a->place < b->place);
 }
 
-/* By the estimate, so that the rows which move it most are at the ends. Ties keep the forest plot's order. */
+/*
+ * Orders the lines by estimate, so that the rows which move it most are at the ends. Ties keep the forest plot's order.
+ */
 static const size_t *line_order(const struct plot *plot, struct evd_arena *arena) {
     const size_t count = plot->result->row_count, *plotted = evd_meta_row_order(plot->report, arena);
     struct ranked *lines = EVD_NEW_ARRAY(arena, struct ranked, count);
@@ -196,7 +201,7 @@ static const size_t *line_order(const struct plot *plot, struct evd_arena *arena
     for (size_t i = 0; i < count; i++) {
         const double estimate =
             has_line(plot->result, plotted[i]) ? plot->result->row_results[plotted[i]].without.shown.estimate : 0;
-        /* With the digits of the API, so that rounding errors break no tie. */
+        /* Round as the API does, so that floating-point errors break no tie. */
         lines[i] = (struct ranked){evd_shown_number(evd_meta_decimal(estimate, arena)), i, plotted[i]};
     }
     qsort(lines, count, sizeof *lines, by_estimate);

@@ -30,7 +30,7 @@ int evd_plot_paragraph_width(const char *text);
 
 enum { EVD_AXIS_MAX_TICKS = 16, EVD_AXIS_HEIGHT = 26 };
 
-/* It runs from its first tick to its last. On a logarithmic axis, all values are natural logarithms. */
+/* An axis runs from its first tick to its last. On a logarithmic axis, all values are natural logarithms. */
 struct evd_axis {
     bool is_logarithmic;
     bool is_logit;   /* its values are logits, and its labels percentages */
@@ -61,7 +61,7 @@ double evd_axis_position(const struct evd_axis *axis, double value);
 /** -1 if the value lies before the axis, 1 if it lies after it, and 0 if it is on it. */
 int evd_axis_side(const struct evd_axis *axis, double value);
 
-/** Draw it horizontally, with labels below it. */
+/** Draws the axis horizontally, with labels below it. */
 void evd_axis_draw(const struct evd_axis *axis, int y, struct evd_buffer *out);
 
 /** Draw it vertically, with labels on its left and the title at the plot's edge. A negative length runs upwards. */

@@ -65,7 +65,7 @@ static size_t piece_count(const struct evd_strip *strip) {
     return strip->markup.size_bytes == 0 ? 0 : strip->breaks.size_bytes / sizeof(struct position) + 1;
 }
 
-/* Of a piece, or of the strip's end. */
+/* Where a piece starts. The index after the last piece gives the strip's end. */
 static struct position start_of(const struct evd_strip *strip, size_t piece) {
     struct position position = {0};
     assert(piece <= piece_count(strip));

@@ -13,8 +13,8 @@ bool evd_page_section_is_shown(const struct evd_manuscript_section *section) {
 }
 
 /*
- * Only what Checks lists: its findings and the unfinished work. Other gaps, such as a title or a caption, are
- * statements that the records lack, and that the paper may well have.
+ * Is this a gap for something that Checks lists: a finding or unfinished work? Other gaps, such as a title or a
+ * caption, are statements that the records lack, and that the paper may well have.
  */
 static bool is_open_work(const struct evd_manuscript_run *run) {
     const int place = run->place.value;

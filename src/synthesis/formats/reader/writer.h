@@ -10,7 +10,7 @@
 
 struct evd_page_report {
     const struct evd_version_study *study;
-    int64_t reference; /* its number; 0: it is not cited */
+    int64_t reference; /* its number in the references; 0: it is not cited */
     bool is_retracted, has_concern;
     struct evd_page_report *next; /* from a main report: the study's other reports */
 };

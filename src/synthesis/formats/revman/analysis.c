@@ -298,7 +298,7 @@ static size_t count_taken(const struct conversion *conversion) {
     return count;
 }
 
-/* Those that have a row, in the file's order. */
+/* Lists the subgroups that have a row, in the file's order. */
 static void list_subgroups(struct conversion *conversion) {
     struct evd_revman_builder *builder = conversion->builder;
     struct evd_imported_analysis *analysis = &conversion->analysis;
@@ -514,7 +514,7 @@ static void add_analysis(struct evd_revman_builder *builder, const struct evd_re
         convert(conversion, "");
         return;
     }
-    /* Its total has other rows than its subgroups, as when doses share a control. That takes two analyses. */
+    /* The total has other rows than the subgroups, as when doses share a control. So import them as two analyses. */
     conversion.has_total = false;
     convert(conversion, "");
     conversion.has_total = true;

@@ -25,7 +25,7 @@ struct evd_imported_total evd_revman_total(double estimate, double lower, double
 
 struct evd_revman_analysis *evd_revman_analysis_new(struct evd_revman_builder *builder, enum evd_revman_type type,
                                                     struct evd_text number) {
-    /* One analysis can become two. */
+    /* The limit is halved because one analysis can be imported as two. */
     if (!evd_revman_has_room(builder, builder->analysis_count++, EVD_IMPORTED_OUTCOMES / 2, "analyses")) return NULL;
     struct evd_revman_analysis *analysis = EVD_NEW(builder->arena, struct evd_revman_analysis);
     *analysis = (struct evd_revman_analysis){.type = type,

@@ -41,7 +41,7 @@ static enum side role_of(struct evd_text name) {
 bool evd_revman_correct_groups(struct evd_text groups[2], struct evd_arena *arena) {
     const struct evd_text names[] = {arm_in(groups[0], arena), arm_in(groups[1], arena)};
     if (names[0].size_bytes + names[1].size_bytes == 0) return false;
-    /* Their order is that of the plot's sides, so the control may be first. */
+    /* These labels are in the order of the plot's sides, so the control may be first. */
     const bool is_reversed = role_of(names[0]) == COMPARATOR || role_of(names[1]) == INTERVENTION;
     for (size_t i = 0; i < 2; i++) {
         if (names[i].size_bytes == 0) continue;

@@ -141,7 +141,7 @@ struct evd_revman_row {
     size_t judgement_count;
 };
 
-/* As the file states it. Borrows its texts, which must live as long as the review. */
+/* An analysis as the file states it. Borrows its texts, which must live as long as the review. */
 struct evd_revman_analysis {
     enum evd_revman_type type;
     struct evd_text number, comparison, name;
@@ -198,7 +198,10 @@ enum evd_benefit_direction evd_revman_direction(const struct evd_text groups[2],
  */
 bool evd_revman_correct_groups(struct evd_text groups[2], struct evd_arena *arena);
 
-/** What that direction says of the event of a count, a rate or a hazard. 0 for any other outcome. */
+/**
+ * Whether an outcome's event is wanted or unwanted, as its direction of benefit implies. 0 unless the outcome is a
+ * count, a rate or a hazard with a direction.
+ */
 enum evd_event_value evd_revman_event(const struct evd_imported_outcome *outcome);
 
 /** Sets the review's questions: a doubt for each analysis whose scale has the opposite direction in another. */

@@ -7,7 +7,7 @@
 
 #include <assert.h>
 
-/* As ev_natural takes them. */
+/* The names of the scales, as the script's function ev_natural takes them. */
 static const char *const scales[] = {[EVD_META_LINEAR] = "linear",
                                      [EVD_META_LOG] = "log",
                                      [EVD_META_LOGIT] = "logit",

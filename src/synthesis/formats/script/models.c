@@ -145,7 +145,10 @@ static const char *adjusted_test(const struct evd_meta_script *script) {
     return EVD_META_PRINT(script->out->arena, "\"%s\"", evd_meta_model_of(&script->result->settings)->r_t_test);
 }
 
-/* One group's counts that cannot differ are added, and shown with the exact interval. */
+/*
+ * Writes the R code for single-group counts that cannot differ between rows. They are added up, and shown with the
+ * exact interval.
+ */
 static void write_exact_total(const struct evd_meta_script *script) {
     bool is_proportion = script->info->kind == EVD_META_EVENTS;
     evd_buffer_print(script->out,

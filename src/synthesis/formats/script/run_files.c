@@ -96,7 +96,7 @@ static const char *size_fault(const struct reader *reader, size_t row_count, siz
                : PRINT(reader->arena, "This file may have at most %zu cells.", limits.cells);
 }
 
-/* Such a file would pass as a table of one column. */
+/* Is the file delimited by semicolons or tabs? It would otherwise pass as a CSV table of one column. */
 static bool has_other_delimiter(struct evd_text heading) {
     return count_of(';', heading) + count_of('\t', heading) > 0;
 }

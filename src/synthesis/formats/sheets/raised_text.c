@@ -76,7 +76,7 @@ static bool consume_reference(struct evd_text *text) {
     return true;
 }
 
-/* Such as `a`, `**`, `[12]` or `3–5,b`. The charge in `Ca2+` is none. */
+/* Is the raised text a list of footnote marks, such as `a`, `**`, `[12]` or `3–5,b`? The charge in `Ca2+` is not. */
 static bool lists_references(struct evd_text text) {
     text = tail(text, span(text, "(["));
     while (consume_reference(&text)) {

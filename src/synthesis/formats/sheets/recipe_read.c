@@ -67,7 +67,7 @@ static bool is_list(struct reading *reading, struct member member, size_t most) 
            fail(reading, member, evd_text_print(reading->arena, "it must be a list of at most %zu", most).bytes);
 }
 
-/* As a cell has it. */
+/* Normalises a recipe's text as a cell's text is normalised, so that the two can be compared. */
 static struct evd_text cell_text(const struct reading *reading, const char *bytes) {
     struct evd_buffer normal = {.arena = reading->arena};
     return evd_text_copy(reading->arena, strip(evd_text_normalise(evd_text_from(bytes), &normal)));

@@ -286,7 +286,7 @@ void evd_sheet_apply_formatting(struct evd_sheet_reader *reader, struct evd_resu
 /** The answer that a value gives in a column with this role, as "SEM" gives "se". Otherwise "". */
 const char *evd_sheet_plain_meaning(enum evd_column_role role, struct evd_text text);
 
-/** As the model spells it; empty if the text is no judgement. */
+/** The judgement of bias in the text, as the imported review spells it; empty if the text is no judgement. */
 struct evd_text evd_sheet_judgement(struct evd_text text);
 
 /** For a sign that tables use for a judgement, such as + or ?, the id of the question about it. Otherwise NULL. */

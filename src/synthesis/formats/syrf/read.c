@@ -14,7 +14,10 @@ static bool has_missing_code(const struct evd_syrf *syrf, size_t column) {
     return false;
 }
 
-/* Their headings, those of the results first. Empty if no column has a code. */
+/*
+ * The headings of the columns that have a code for a missing value, with the results' columns first. Empty if there are
+ * none.
+ */
 static struct evd_text columns_with_codes(const struct evd_syrf *syrf) {
     static const enum evd_syrf_field fields[] = {EVD_SYRF_ANIMALS, EVD_SYRF_TIME, EVD_SYRF_AVERAGE, EVD_SYRF_ERROR};
     enum { FIELDS = EVD_COUNT_OF(fields), LISTED = FIELDS + 1 };

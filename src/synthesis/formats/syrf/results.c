@@ -9,7 +9,10 @@
 #include <assert.h>
 #include <math.h>
 
-/* One name, so that an analysis also takes the studies that are loaded later. The number stays as a description. */
+/*
+ * Every study's result gets this one time, so that an analysis also takes studies that are loaded later. The time's
+ * number stays as a description.
+ */
 #define LAST_TIME "Last time point"
 
 enum { SHOWN_BYTES = 40 };
@@ -201,7 +204,7 @@ struct tally {
     bool repeats_cohort; /* in two of its series */
 };
 
-/* For each series. Those of one outcome share theirs. */
+/* A tally for each series. The series of one outcome share a tally. */
 static struct tally **tallies_of(struct evd_syrf *syrf, struct evd_syrf_groups series) {
     struct evd_sheet_reader *reader = &syrf->reader;
     struct tally **tallies = EVD_NEW_ARRAY(reader->arena, struct tally *, series.count);

@@ -95,7 +95,7 @@ static inline bool evd_syrf_is_false(struct evd_text text) {
     return is_listed(text, "false|no|0|falsch|faux|falso|onwaar|falskt|usann|falsk");
 }
 
-/** By its value, because a script may write 999.0. */
+/** Is this the code 999 or 9999 for a missing value? It compares values, because a script may write 999.0. */
 static inline bool evd_syrf_is_missing_code(struct evd_text text) {
     const bool may_be = count_char(head(text, 6), '9') >= 3 && span(text, "0123456789.eE+-") == text.size_bytes;
     const double value = may_be ? fabs(evd_sheet_double(text)) : 0;

@@ -22,7 +22,10 @@ static size_t field_of(struct evd_text heading) {
     return field;
 }
 
-/* Only headings that no answer would equal, because a row with several is taken for another header. */
+/*
+ * Does this heading identify the header? It accepts only headings that no answer would equal, because a row with
+ * several is taken for another header.
+ */
 static bool is_telling(const void *context, struct evd_text heading) {
     (void)context;
     const size_t field = field_of(heading);
@@ -35,8 +38,10 @@ static struct evd_table *open_table(struct evd_source *source) {
     return evd_table_from_source(source, &options, NULL);
 }
 
-/* One that lacks a column or two is refused by their names. A script may have made a sheet of comparisons of the
- * others. */
+/*
+ * Is this SyRF's export with at most two columns missing? Such a file is refused with their names. One that lacks more
+ * may be a sheet of comparisons that a script made from an export.
+ */
 static bool is_nearly_complete(const struct evd_table_header *header) {
     enum { MOST_LACKING = 2 };
     bool has_field[EVD_SYRF_FIELDS + 1] = {false};

@@ -44,7 +44,7 @@ void evd_summary_add_conclusions(struct evd_version_summary *stored, const struc
         conclusion.certainty = evd_name_of(stored_certainty(rating));
         if (conclusion.certainty.value == EVD_CERTAINTY_VERY_LOW)
             conclusion.direction = conclusion.size = evd_name_of(0);
-        /* That release may have printed another sentence. */
+        /* The release that saved the version may have printed another sentence, so drop the recomputed one. */
         if (!conclusion.is_by_authors) conclusion.statement = (struct evd_text){0};
         rating->conclusion = evd_arena_copy(arena, &conclusion, sizeof conclusion);
         rating->is_recomputed = true;

@@ -78,7 +78,7 @@ void evd_outside_claim_check(const struct evd_outside_definition *definition, in
 
 /* The result. */
 
-/* As it was entered, with a typographic minus. */
+/* The number as it was entered, but with a typographic minus. */
 static const char *number_of(struct evd_text decimal, struct evd_arena *arena) {
     const size_t sign = decimal.bytes[0] == '-';
     return evd_text_print(arena, "%s%.*s", sign > 0 ? "−" : "", (int)(decimal.size_bytes - sign), decimal.bytes + sign)
@@ -196,7 +196,10 @@ void evd_outside_finish(struct evd_synthesis_result *result, const struct evd_ou
     summarise(result, arena);
 }
 
-/* It is stored, so what goes into it must not change. */
+/*
+ * The digest that a rating of an outside result stores. Its inputs must never change, or stored ratings would no longer
+ * match.
+ */
 static evd_uuid rating_digest(const struct evd_synthesis_result *result, const struct evd_grade_row *row,
                               struct evd_arena *arena) {
     static const struct evd_outside_estimate none;

@@ -69,7 +69,7 @@ struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd
     struct evd_grade_sources sources = {0};
     const bool is_outside = !evd_uuid_is_nil(row->outside);
     if (is_outside || !evd_uuid_is_nil(row->analysis)) {
-        /* One attempt has one snapshot, so it needs no sealed cut. */
+        /* An attempt reads one snapshot, which is already consistent, so the report needs no sealed stamp. */
         const struct evd_report_request request = {.parts = PARTS | (is_outside ? EVD_REPORT_SYNTHESES : 0),
                                                    .stamp = INT64_MAX - 1,
                                                    .flow_time = {.studies = UINT64_MAX, .searches = UINT64_MAX},
@@ -88,7 +88,10 @@ struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd
 
 /* The source of the route. */
 
-/* Only a narrative with a number of studies, or an outside result, is worth a count of the flow. */
+/*
+ * The number of included studies, or NULL. Counting the flow is slow, so it is done only for a narrative with a number
+ * of studies, or an outside result.
+ */
 static const int64_t *read_included_at_cut(struct evd_call *call) {
     const struct evd_grade_set *set = evd_grade_set_read(call, call->cut.stamp);
     bool is_past = evd_call_argument(call, &evd_parameter_as_of).count > 0;

@@ -44,7 +44,8 @@ struct evd_synthesis_kind {
     void (*check_references)(struct evd_call *call, const struct evd_synthesis_definition *definition,
                              const struct evd_synthesis_definition *stored, struct evd_errors *errors);
 
-    /* Of the report, besides the forms: 0 or EVD_REPORT_ANALYSES. With 0, studies may lack effects and judgements. */
+    /* The parts of the report that it needs besides the forms: 0 or EVD_REPORT_ANALYSES. With 0, studies may lack
+     * effects and judgements. */
     unsigned parts;
     /* Does it need the final answers of this form? */
     bool (*reads)(const struct evd_synthesis_definition *definition, evd_uuid form);

@@ -16,8 +16,8 @@ struct evd_analysis_writing {
 struct evd_analysis_writing evd_analysis_writing_begin(struct evd_call *call, const struct evd_report *report);
 
 /**
- * It lasts as long as report->totals. Also accounts for the final results, so call it for the analyses in order.
- * Without `keeps_plots`, its plots are marked as left out.
+ * Writes up one analysis. The result lives as long as report->totals. The call also accounts for the final results, so
+ * write the analyses in order. Without `keeps_plots`, the plots are marked as left out.
  */
 struct evd_written_analysis evd_analysis_write(const struct evd_analysis_writing *writing, size_t at, bool keeps_plots);
 

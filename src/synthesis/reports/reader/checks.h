@@ -1,4 +1,4 @@
-/* What the report reader holds for the checks. Work in progress has no history, so it is checked as it is now. */
+/* The report reader's state for the checks. Work in progress has no history, so it is checked as it is now. */
 #ifndef SYNTHESIS_REPORTS_READER_CHECKS_H
 #define SYNTHESIS_REPORTS_READER_CHECKS_H
 

@@ -92,7 +92,7 @@ struct evd_outcome evd_report_forms_read(struct evd_call *call, struct evd_repor
     return evd_ok();
 }
 
-/* A download needs it in its later attempts. */
+/* Copies the sorting, because a download needs it in its later attempts. */
 static const struct evd_outcome_sorting *kept(const struct evd_outcome_sorting *sorting, struct evd_arena *arena) {
     struct evd_outcome_sorting *copy = EVD_NEW(arena, struct evd_outcome_sorting);
     *copy = (struct evd_outcome_sorting){

@@ -78,7 +78,10 @@ struct evd_gold_checks *evd_gold_checks_new(struct evd_call *call, const struct 
     return checks;
 }
 
-/* By member of the form's summary; NULL unless their session is completed. */
+/*
+ * Requests the drafts, indexed like the summary's members. An entry stays NULL unless that member's session is
+ * completed.
+ */
 static const struct evd_session_draft **want_session_drafts(struct evd_call *call, const struct evd_study *study,
                                                             const struct evd_form_summary *summary) {
     const struct evd_summary_member *members = summary->members.items;

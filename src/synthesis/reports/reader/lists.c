@@ -11,7 +11,7 @@ static int compare_entries(const void *study, const void *entry) {
     return memcmp(study, entry, sizeof(evd_uuid));
 }
 
-/* Of an update. NULL if the study has none that adds to one of the totals. */
+/* The study's entry in an update's flow that adds to one of the totals, or NULL. */
 static const struct evd_flow_entry *find_entry(const struct evd_flow_reads *counted, evd_uuid study,
                                                const enum evd_flow_key *totals, size_t total_count) {
     const struct evd_flow_entry *first = (const void *)counted->entries.bytes;

@@ -173,7 +173,7 @@ static void add_study(struct evd_call *call, struct evd_report_methods *draft, c
     struct evd_report *report = draft->report;
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_study screened = *study->screened;
-    /* After its first vote, so the flow counts its screening. */
+    /* The study was removed after its first vote, so the flow still counts its screening. */
     bool is_removed =
         screened.removed != NULL && !evd_study_is_merged(&screened) && study->flow.key != EVD_FLOW_REMOVED;
     if (is_removed) screened.removed = NULL;

@@ -23,7 +23,7 @@ struct evd_open_findings evd_open_findings_cached(struct evd_call *call, const s
 
 struct evd_outcome evd_open_findings_read(struct evd_call *call, const struct evd_analysis_head *analyses,
                                           struct evd_open_findings *ret_findings) {
-    /* One attempt has one snapshot, so it needs no sealed cut. */
+    /* An attempt reads one snapshot, which is already consistent, so the report needs no sealed stamp. */
     const struct evd_report_request request = {.parts = EVD_REPORT_RESULTS | EVD_REPORT_ANALYSES | EVD_REPORT_CHECKS,
                                                .stamp = INT64_MAX - 1,
                                                .flow_time = {.studies = UINT64_MAX, .searches = UINT64_MAX},

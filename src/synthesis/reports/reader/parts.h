@@ -6,7 +6,9 @@
 #include "synthesis/reports/reader/record_copy.h"
 #include "synthesis/reports/reader/summaries.h"
 
-/* Of a study's reviewers, so many have their records fetched with the batch. The rest cost further calls. */
+/*
+ * How many of a study's reviewers have their records fetched with the batch. Each further one costs more store calls.
+ */
 enum { EVD_PREFETCHED_PEOPLE = 8 };
 
 struct evd_cut_studies {

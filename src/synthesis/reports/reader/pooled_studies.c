@@ -95,7 +95,10 @@ struct evd_outcome evd_pooled_studies_read(struct evd_call *call, evd_stamp stam
     return evd_ok();
 }
 
-/* Only a study's additional reports need their records, which name it. */
+/*
+ * The ids of these studies and of their additional reports. Records are read only if there are additional reports,
+ * because such a record names its study.
+ */
 static struct evd_uuids reports_of(struct evd_call *call, struct evd_uuids studies, evd_stamp stamp,
                                    const struct evd_flow_reads *counted) {
     struct evd_arena *arena = evd_call_arena(call);

@@ -65,7 +65,10 @@ static const void *reduce_study(const void *record, struct evd_arena *arena, str
     return study;
 }
 
-/* Of the citation that added its study, only a retraction is of interest. */
+/*
+ * Copies a citation without what reports do not need. The one that added its study keeps its record only if that marks
+ * a retraction.
+ */
 static const void *reduce_citation(const void *record, struct evd_arena *arena, struct item *ret_item) {
     struct evd_citation *citation = evd_arena_copy(arena, record, sizeof *citation);
     *ret_item = (struct item){

@@ -189,7 +189,8 @@ static struct evd_outcome begin_flow(struct walk *walk) {
     struct evd_report *report = walk->report;
     const struct evd_flow_time time = report->request.flow_time;
     if (report->rules == NULL) return evd_ok();
-    /* Only the finished flow says which studies an update is about, so it takes a walk of its own. */
+    /* The studies of an update are known only once the whole flow is counted, so the flow gets a separate pass
+     * first. */
     if (has_any(report, EVD_REPORT_LISTS | EVD_REPORT_METHODS) &&
         !evd_uuid_is_nil(evd_previous_version_id(walk->call, time.searches))) {
         report->counted = evd_flow_read_at(walk->call, report->rules, time);

@@ -4,7 +4,10 @@
 
 static const struct evd_value included = {.kind = EVD_VALUE_TEXT, .text = EVD_TEXT_INIT("Included")};
 
-/* Of any form, because the letter of a label counts the namesakes in all of them. */
+/*
+ * Do all forms take only included studies? Every form matters, because a label's letter counts the namesakes in all of
+ * them.
+ */
 static bool forms_need_inclusion(const struct evd_report *report) {
     const struct evd_workflow *workflow = report->workflow;
     for (size_t i = 0; i < workflow->count; i++) {

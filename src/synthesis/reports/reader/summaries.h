@@ -26,7 +26,7 @@ struct evd_summariser {
 
 enum { EVD_MOST_SUMMARISERS = 4 };
 
-/* Of one form. */
+/* The summarisers of one form. */
 struct evd_summarisers {
     const struct evd_report_form *form;
     struct evd_summariser items[EVD_MOST_SUMMARISERS];
@@ -35,13 +35,13 @@ struct evd_summarisers {
     bool needs_answers;         /* something else reads them too */
 };
 
-/* Of one study, by summariser. Starts zeroed. */
+/* One study's summaries, by summariser. Starts zeroed. */
 struct evd_study_summaries {
     evd_uuid key; /* nil: they are not cached */
     const void *items[EVD_MOST_SUMMARISERS];
 };
 
-/** Those of the analyses and the final results that the report needs for this form. */
+/** The summarisers, for analyses and for final results, that the report needs for this form. */
 struct evd_summarisers evd_report_summarisers(const struct evd_report *report, const struct evd_report_form *form);
 
 void evd_summarisers_add(struct evd_summarisers *all, struct evd_summariser summariser);

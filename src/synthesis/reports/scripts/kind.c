@@ -174,7 +174,10 @@ static bool add_values(const struct evd_synthesis_reading *reading, struct evd_s
     return is_whole;
 }
 
-/* Those of forms are noted as they are added, and a study may be in several inputs. */
+/*
+ * Rebuilds the list of the run's retracted studies, each once. Those from forms were noted as they were added, and a
+ * study may be in several inputs.
+ */
 static void note_retracted(struct evd_synthesis_reading *reading, const struct evd_run_summary *run) {
     const struct evd_synthesis_study *noted = reading->retracted;
     const size_t noted_count = reading->retracted_count;
@@ -192,7 +195,7 @@ static void note_retracted(struct evd_synthesis_reading *reading, const struct e
     }
 }
 
-/* For the members that a result had before it could have several figures. */
+/* Copies the first figure into the result's older members, which hold only one. */
 static void repeat_figure(struct evd_synthesis_result *result) {
     struct evd_run_figure *figure = result->script->figures.items;
     if (result->outside == NULL || figure == NULL) return;

@@ -19,7 +19,10 @@ static bool has_effect(const struct evd_network_study *study) {
     return false;
 }
 
-/* With their labels in `scratch`, so that they outlast the network. */
+/*
+ * The retracted studies that give an effect in the network. Their labels are copied to `scratch`, so that they outlive
+ * the network.
+ */
 static struct evd_buffer retracted_in(const struct evd_network *network, const struct evd_form_data *form,
                                       struct evd_arena *scratch) {
     struct evd_buffer studies;

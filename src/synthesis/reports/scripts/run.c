@@ -18,7 +18,7 @@ const struct evd_text *evd_upload_read(struct evd_call *call, evd_uuid id) {
     return file == NULL ? NULL : &file->bytes;
 }
 
-/* It outlasts the file. */
+/* An error in an uploaded file. It holds its own text, so that it outlives the file. */
 struct fault {
     char sentence[FAULT_BYTES]; /* empty: none */
     size_t line;

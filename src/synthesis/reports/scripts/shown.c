@@ -11,7 +11,7 @@ static_assert(EVD_LIMIT_SHOWN_FIGURES_BYTES / EVD_MIB == 24, "EVD_UPLOADS_ARE_FU
 /* What a cell takes in memory beside its text. */
 enum { CELL_BYTES = 32 };
 
-/* Only a manuscript and the synthesis's own routes show them. */
+/* Must a run's tables and figures be read? Only a manuscript and the synthesis's own routes show them. */
 static bool needs_content(const struct evd_synthesis_reading *reading) {
     return (reading->report->request.parts & EVD_REPORT_METHODS) != 0 || evd_reading_is_alone(reading);
 }

@@ -65,7 +65,7 @@ static bool is_whole(evd_collection in, const void *version) {
     return true;
 }
 
-/* Of a question, criteria or outcomes. */
+/* Compares two versions of the protocol's question, criteria or outcomes. */
 static struct evd_protocol_change compare(const struct history *history, const void *before, const void *after,
                                           enum evd_compared_parts parts, struct evd_arena *arena) {
     if (history->in == EVD_IN_PROTOCOL_ENTRY) return evd_question_change(before, after, parts, arena);

@@ -161,7 +161,7 @@ static void drop_unshown(struct evd_analysis_result *result) {
 
 void evd_page_analyses_add(struct evd_call *call, const struct evd_report_analyses *analyses,
                            struct evd_version_content *content) {
-    assert(content->manuscript != NULL); /* it has the plots */
+    assert(content->manuscript != NULL); /* the plots are taken from the manuscript */
     struct evd_arena *arena = evd_call_arena(call), *scratch = evd_version_scratch(call);
     content->analyses.items = EVD_NEW_ARRAY(arena, struct evd_analysis_result, analyses->count);
     for (size_t i = 0; i < analyses->count; i++) {

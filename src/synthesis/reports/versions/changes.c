@@ -212,7 +212,7 @@ static struct evd_outcome read_sides(struct comparison *comparison) {
     return outcome.code == EVD_OK ? read_side(comparison, after, before) : outcome;
 }
 
-/* Of a comparison whose call, versions, later stamp and flow time are set. */
+/* Computes the changes. The comparison's call, versions, later stamp and flow time must be set. */
 static struct evd_outcome compare(struct comparison *comparison, struct evd_review_changes **ret_changes) {
     struct evd_call *call = comparison->call;
     struct evd_arena *arena = comparison->arena = &call->parts.arenas[EVD_ARENA_OF_CHANGES];

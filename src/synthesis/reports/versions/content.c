@@ -37,7 +37,7 @@ static void add_findings(struct evd_grade_summary *findings, struct evd_version_
     content->findings.count = findings->tables.count;
     for (size_t i = 0; i < findings->tables.count; i++)
         for (size_t at = 0; at < findings->tables.items[i].rows.count; at++)
-            findings->tables.items[i].rows.items[at].rating = NULL; /* it says who rated */
+            findings->tables.items[i].rows.items[at].rating = NULL; /* the rating would reveal who rated */
 }
 
 struct evd_outcome evd_version_content_read(struct evd_call *call, const struct evd_report *report,

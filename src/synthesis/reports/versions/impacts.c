@@ -88,7 +88,7 @@ static bool holds_any(const struct search *search, const struct side *side) {
     return false;
 }
 
-/* As in the plots, with the letter that tells namesakes apart. */
+/* The study's label as in the plots, with the letter that distinguishes namesakes. */
 static struct evd_text label_of(const struct evd_report *report, const struct evd_study *record, evd_uuid study,
                                 struct evd_arena *arena) {
     for (const struct evd_form_data *form = report->analyses->data.forms; form != NULL; form = form->next) {
@@ -161,7 +161,7 @@ static struct held all_retracted(const struct held *held, size_t count, struct e
     return all;
 }
 
-/* It names only those that are analysed, and needs two of them. */
+/* Adds the joint impact of the retracted studies that are in an analysis, if there are at least two. */
 static void add_joint(struct search *search, const struct held *held, size_t count, const struct held *all,
                       struct evd_review_version *version) {
     struct evd_arena *arena = evd_call_arena(search->call);

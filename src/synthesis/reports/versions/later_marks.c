@@ -41,7 +41,7 @@ static void list_reports(struct marking *marking, const struct evd_version_conte
         }
 }
 
-/* Of a report that the content lacks. The further reports of its study join the list. */
+/* Describes a report that the version's content lacks. The further reports of its study join the list. */
 static void describe(struct marking *marking, size_t at, const struct evd_study *record) {
     const struct evd_retraction_status then = evd_retraction_status_at(record, evd_stamp_ms(marking->cut));
     struct evd_version_study *report = &marking->reports[at];

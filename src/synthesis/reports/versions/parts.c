@@ -68,7 +68,7 @@ struct evd_outcome evd_analysed_report_read(struct evd_call *call, struct evd_an
 
 /* Studies. */
 
-/* With the letters that tell namesakes apart. */
+/* The studies by id, for their labels with the letters that distinguish namesakes. */
 static struct evd_uuid_map labels_of(const struct evd_report *report, size_t expected_count) {
     struct evd_uuid_map labels;
     evd_uuid_map_init(&labels, report->totals, expected_count + 1);

@@ -57,8 +57,9 @@ struct evd_plan_ends {
 evd_uuid evd_methods_subject(void);
 
 /**
- * Of the methods, or of one analysis, which either plan may lack. Its name, its role, its layout, and how reported
- * arms, names and scales are matched to it do not count. Nor does what it takes over from a change of the methods.
+ * The change between two plans for one subject: the methods, or one analysis, which either plan may lack. An analysis's
+ * name, role and layout do not count, nor how reported arms, names and scales are matched to it. Nor does what it takes
+ * over from a change of the methods.
  */
 struct evd_protocol_change evd_plan_change(struct evd_plan_ends ends, evd_uuid subject, struct evd_arena *arena);
 

@@ -4,10 +4,12 @@
 
 #include "evidenced/synthesis/domain/analysis/form_data.h"
 
-/** Of complete data, in the arena. Borrows them. Only this process can compare the digests. */
+/**
+ * The digests of a review's complete data, in the arena. Borrows the data. Only this process can compare the digests.
+ */
 const struct evd_data_digests *evd_data_digests_of(const struct evd_review_data *data, struct evd_arena *arena);
 
-/** Of all that pooling the analysis reads of the data, apart from what the forms' definitions say. */
+/** A digest of all data that pooling this analysis reads, apart from the forms' definitions. */
 evd_uuid evd_analysis_data_digest(const struct evd_data_digests *digests, const struct evd_analysis_plan *plan,
                                   const struct evd_analysis *analysis, struct evd_arena *scratch);
 

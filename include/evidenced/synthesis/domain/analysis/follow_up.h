@@ -37,7 +37,7 @@ struct evd_text evd_time_with_effect(struct evd_text time, size_t number, struct
 /** "Baseline (for 8 weeks)": the time of a baseline that belongs to the scores at just this time. */
 struct evd_text evd_baseline_for(struct evd_text time, struct evd_arena *arena);
 
-/** Also with the number of an effect. */
+/** Is this time a baseline? It may carry the number of an effect. */
 bool evd_time_is_baseline(struct evd_text time);
 
 /** Is it a baseline only by its number? A birth weight is also measured on "Day 0". */

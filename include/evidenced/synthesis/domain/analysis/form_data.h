@@ -56,7 +56,7 @@ evd_study_arm_assignment(const struct evd_sorted_arms *sorted, evd_uuid study, c
     return evd_arm_assignment_of(sorted, study, arm->name, &arm->identity);
 }
 
-/* Of a study, as far as the analyses tell designs apart. */
+/* A study's design, as far as the analyses distinguish designs. */
 enum evd_study_design {
     EVD_DESIGN_UNSTATED,
     EVD_DESIGN_TRIAL, /* parallel, cluster or crossover */

@@ -209,7 +209,8 @@ struct evd_meta_result {
     enum evd_meta_model unconverted_model;
     struct evd_meta_subgroup *subgroups; /* in the order of their first rows */
     size_t subgroup_count;
-    /* Of the subtotals, by Wald's standard errors or in RevMan Hartung-Knapp's. In three levels, of a regression. */
+    /* Compares the subtotals, by Wald's standard errors or, under RevMan's conventions, by Hartung-Knapp's. With three
+     * levels, it is the test of a regression. */
     struct evd_meta_q_test subgroup_test;
     bool has_funnel;
     struct evd_meta_egger egger;

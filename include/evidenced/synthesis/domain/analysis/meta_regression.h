@@ -84,8 +84,8 @@ struct evd_meta_regression {
     bool is_hartung_knapp;
     bool is_narrower_than_wald; /* Hartung-Knapp narrowed the intervals: warn */
     bool is_inconclusive;       /* of correlated rows: a slope or the joint test has no reliable robust_df */
-    /* Of all coefficients but the intercept. With Hartung-Knapp, q is an F with df and residual.df degrees of freedom.
-     */
+    /* The test of all coefficients but the intercept. With Hartung-Knapp, q is an F with df and residual.df degrees of
+     * freedom. */
     struct evd_meta_q_test joint;
     struct evd_meta_q_test residual; /* heterogeneity that the moderators leave */
     bool has_tau2, has_levels;       /* as in struct evd_meta_fit */

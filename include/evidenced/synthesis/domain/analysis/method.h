@@ -23,7 +23,7 @@ static inline bool evd_analysis_has_row_per_result(const struct evd_analysis_def
     return definition->three_level && (definition->results_apart || definition->row_correlation.size_bytes > 0);
 }
 
-/** Its pooling_model, or the default that its flags imply. */
+/** The definition's pooling_model, or the default that its flags imply. */
 int evd_analysis_base_model(const struct evd_analysis_definition *definition);
 
 #endif

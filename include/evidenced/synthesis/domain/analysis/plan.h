@@ -86,7 +86,7 @@ struct evd_text evd_names_join(struct evd_text first, const char *separator, str
 /** The key of a sorting's rule for the name, or of the study's exception unless that is nil. */
 evd_uuid evd_assignment_key(evd_uuid study, struct evd_term name);
 
-/** That of the assignment, which for an exception may be by its arm's key. */
+/** The assignment's key. That of an exception may be made from its arm's key. */
 evd_uuid evd_arm_assignment_key(const struct evd_arm_assignment *assignment, struct evd_arena *scratch);
 
 /** The assignments by their keys. Borrows the sorting. */

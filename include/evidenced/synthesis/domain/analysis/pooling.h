@@ -79,7 +79,10 @@ struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const
 struct evd_pooling *evd_analysis_pool_totals(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
                                              const struct evd_review_data *data, struct evd_arena *arena);
 
-/** Also without the test of asymmetry and other correlations, each of which costs as much as a correlated total. */
+/**
+ * As evd_analysis_pool_totals, and also without the test of asymmetry and the fits at other correlations, each of which
+ * costs as much as a correlated total.
+ */
 struct evd_pooling *evd_analysis_pool_unchecked(const struct evd_analysis *analysis,
                                                 const struct evd_analysis_plan *plan,
                                                 const struct evd_review_data *data, struct evd_arena *arena);

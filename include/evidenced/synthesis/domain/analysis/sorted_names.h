@@ -45,7 +45,7 @@ struct evd_sorted_name evd_sorted_name_find(const struct evd_name_index *index, 
 struct evd_terms evd_analysis_outcomes(const struct evd_sorted_names *names,
                                        const struct evd_analysis_definition *definition, struct evd_arena *arena);
 
-/** Their labels. */
+/** The labels of the analysis's outcomes. */
 struct evd_texts evd_analysis_outcome_names(const struct evd_sorted_names *names,
                                             const struct evd_analysis_definition *definition, struct evd_arena *arena);
 

@@ -51,7 +51,7 @@ struct evd_timed_name {
 struct evd_timed_name evd_finding_timed(struct evd_text name, const struct evd_pooling *pooling,
                                         struct evd_text subgroup, struct evd_arena *arena);
 
-/** That name with the analysis's restrictions. */
+/** The name from evd_finding_timed, with the analysis's restrictions. */
 struct evd_text evd_finding_name(struct evd_text name, const struct evd_pooling *pooling, struct evd_text subgroup,
                                  struct evd_arena *arena);
 

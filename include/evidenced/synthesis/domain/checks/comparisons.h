@@ -5,7 +5,7 @@
 #include "evidenced/synthesis/domain/checks/analysed.h"
 #include "evidenced/synthesis/domain/results/effect_table.h"
 
-/* Of one form. Starts zeroed. */
+/* The state of one form's checks of comparisons. Starts zeroed. */
 struct evd_comparison_checks {
     struct evd_uuid_map by_key; /* the outcomes, and the names under each */
     struct evd_compared_outcome *first, *last;

@@ -4,7 +4,7 @@
 
 #include "evidenced/synthesis/domain/checks/checks.h"
 
-/* Of a session's version, or of gold. Empty if they are damaged. */
+/* The answers of a session's version, or of gold. Empty if they are damaged. */
 struct evd_saved_answers {
     const struct evd_annotation_revision *const *items;
     size_t count;

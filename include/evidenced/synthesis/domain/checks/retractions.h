@@ -12,7 +12,7 @@ struct evd_retraction_checks {
     struct evd_retracted_alias *aliases;
 };
 
-/** Then add the included and the merged studies in any order, then all citations, and finish. */
+/** After init, add the included and the merged studies in any order, then all citations, and finish. */
 void evd_retraction_checks_init(struct evd_retraction_checks *retractions, struct evd_checks *checks,
                                 const struct evd_retraction_check *list);
 void evd_retraction_checks_add_included(struct evd_retraction_checks *retractions, const struct evd_study *study);
@@ -20,7 +20,7 @@ void evd_retraction_checks_add_merged(struct evd_retraction_checks *retractions,
 void evd_retraction_checks_add_citation(struct evd_retraction_checks *retractions, const struct evd_citation *citation);
 void evd_retraction_checks_finish(struct evd_retraction_checks *retractions);
 
-/** Of the finding about a study that may be retracted. */
+/** The ids of the finding about a study that may be retracted. */
 struct evd_finding_ids evd_retraction_match_finding(evd_uuid study, const struct evd_retraction_match *match,
                                                     struct evd_arena *scratch);
 

@@ -5,7 +5,7 @@
 #include "evidenced/synthesis/domain/checks/analysed.h"
 #include "evidenced/synthesis/domain/results/form_study.h"
 
-/* Of one form. Starts zeroed. */
+/* The state of one form's checks for slips. Starts zeroed. */
 struct evd_slip_checks {
     struct evd_slip_row *last;
     size_t count, unchecked_count;

@@ -17,7 +17,7 @@ struct evd_study_checks {
     struct evd_retraction_checks retractions;
 };
 
-/** Then add all open duplicate pairs, all studies and all citations, in this order, and finish. */
+/** After init, add all open duplicate pairs, all studies and all citations, in this order, and finish. */
 void evd_study_checks_init(struct evd_study_checks *studies);
 void evd_study_checks_add_pair(struct evd_study_checks *studies, evd_uuid first, evd_uuid second);
 void evd_study_checks_add(struct evd_study_checks *studies, const struct evd_cut_study *study);

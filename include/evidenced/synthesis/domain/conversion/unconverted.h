@@ -11,7 +11,7 @@
  */
 void evd_meta_add_unconverted(struct evd_meta_result *result, struct evd_meta_settings asked, struct evd_arena *arena);
 
-/** Its estimable rows that are converted, in one subgroup. The index after the last subgroup counts all rows. */
+/** Counts the estimable rows of one subgroup that are converted. The index after the last subgroup counts all rows. */
 size_t evd_meta_converted_count(const struct evd_meta_result *result, size_t subgroup);
 
 #endif

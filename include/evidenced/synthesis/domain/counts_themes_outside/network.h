@@ -30,7 +30,7 @@ struct evd_network_study {
     size_t count;
 };
 
-/* It has the studies that give a row, or would but for a problem. */
+/* An analysis as a network. It has the studies that give a row, or would give one but for a problem. */
 struct evd_network {
     const char *problem; /* why the analysis has no network, which is then empty */
     enum evd_meta_measure measure;

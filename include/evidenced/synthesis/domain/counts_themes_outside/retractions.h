@@ -13,7 +13,10 @@ struct evd_synthesis_retractions *evd_synthesis_retractions_of(const struct evd_
                                                                const struct evd_synthesis_study *retracted,
                                                                size_t count, struct evd_arena *arena);
 
-/** One sentence that cites those of all these results, if they have any. It begins with `opening`, such as "It has". */
+/**
+ * Writes one sentence that cites the retracted studies of all these results, if any. It begins with `opening`, such as
+ * "It has".
+ */
 void evd_syntheses_write_retracted(struct evd_synthesis_results results, const char *opening,
                                    struct evd_builder *builder);
 

@@ -62,10 +62,10 @@ struct evd_conclusion {
 /** 1 for a benefit, -1 for a harm, and 0 without a direction or a confirmed side. */
 int evd_conclusion_value(const struct evd_conclusion *conclusion);
 
-/** Then "lower" and "higher" are false of some study. */
+/** Does some study have a reversed scale? Then "lower" and "higher" are false of that study. */
 bool evd_result_has_reversed_scale(const struct evd_meta_result *result);
 
-/** Of a total or subtotal of the result, without a rating. */
+/** The conclusion from a total or subtotal of the result, without a rating. */
 struct evd_conclusion evd_conclusion_of(struct evd_conclusion_subject subject, const struct evd_meta_result *result,
                                         const struct evd_meta_fit *fit);
 

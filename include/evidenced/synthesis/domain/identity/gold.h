@@ -16,7 +16,7 @@ struct evd_group {
     struct evd_text inner;         /* of an outer group: what the innermost adds to its name, such as "men" */
 };
 
-/** Of these names, outermost first. Wholly in the arena. */
+/** The group with these names, outermost first. Wholly in the arena. */
 struct evd_group evd_group_of(struct evd_texts names, struct evd_arena *arena, struct evd_arena *scratch);
 
 /* An outcome that a judgement names. */
@@ -81,7 +81,10 @@ struct evd_study_naming {
 
 void evd_dataset_label(struct evd_dataset *dataset, const struct evd_form_naming *naming, struct evd_arena *scratch);
 
-/** Of a labelled dataset. An answer whose name differs from that of its instance counts as a typed text. */
+/**
+ * Identifies the elements of a labelled dataset. An answer whose name differs from that of its instance counts as a
+ * typed text.
+ */
 void evd_elements_identify(const struct evd_elements *elements, const struct evd_study_naming *naming,
                            struct evd_arena *arena);
 

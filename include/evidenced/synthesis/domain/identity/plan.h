@@ -36,7 +36,7 @@ struct evd_analysis_plan *evd_plan_labelled(const struct evd_analysis_plan *plan
                                             int64_t units_ms, struct evd_doubtful_names *ret_doubts,
                                             struct evd_arena *arena);
 
-/** Only its sorting of outcomes. Never NULL. */
+/** The plan's sorting of outcomes with its present labels, without the rest of the plan. Never NULL. */
 struct evd_outcome_sorting *evd_sorting_labelled(const struct evd_analysis_plan *plan,
                                                  const struct evd_glossary *glossary, struct evd_arena *arena);
 

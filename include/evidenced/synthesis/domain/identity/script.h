@@ -6,7 +6,10 @@
 
 /* Both return a copy in the arena that borrows from the script and the glossary. */
 
-/** For a request. An input keeps the id that it gives, unless its name never was that outcome's. */
+/**
+ * Gives ids to the outcomes that a request's inputs name. An input keeps the id that it gives, unless its name never
+ * was that outcome's.
+ */
 struct evd_script_definition *evd_script_identify(const struct evd_script_definition *request,
                                                   const struct evd_glossary *glossary, struct evd_arena *arena);
 

@@ -40,7 +40,9 @@ struct evd_cohort {
 
 enum evd_cohort_role { EVD_COHORT_SHAM, EVD_COHORT_HEALTHY_TREATED, EVD_COHORT_CONTROL, EVD_COHORT_TREATED };
 
-/** It is diseased if a model is no control procedure, and treated if a treatment is none. */
+/**
+ * A cohort is diseased if one of its models is not a control procedure, and treated if one of its treatments is not.
+ */
 enum evd_cohort_role evd_cohort_role(const struct evd_cohort *cohort);
 
 /** A treated cohort is compared with a control. A control and a treated healthy cohort are compared with a sham. */

@@ -39,7 +39,7 @@ struct evd_analysis_subset evd_analysis_subset_new(struct evd_written_analyses a
 /** Call it once for each analysis. To fill the set again, first reset its `count`. */
 void evd_analysis_subset_put(struct evd_analysis_subset *set, size_t at, bool has);
 
-/** Does it have no analysis before that one? */
+/** Does the subset have no analysis before `first`? */
 bool evd_analysis_subset_starts_at(struct evd_analysis_subset set, size_t first);
 
 /** "analysis 2", or "analyses 1–3, 5 and 6". In the builder's arena. */

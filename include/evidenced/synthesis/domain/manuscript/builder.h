@@ -78,7 +78,10 @@ struct evd_counted_unit {
 
 struct evd_counted_unit *evd_builder_unit(struct evd_builder *builder);
 
-/** Of the review, unstated until it is set. It selects the words of evd_builder_worded (see evd_review_sentence). */
+/**
+ * The review's scope, which is unstated until the caller sets it. It selects the words of evd_builder_worded (see
+ * evd_review_sentence).
+ */
 struct evd_review_scope *evd_builder_scope(struct evd_builder *builder);
 const char *evd_builder_worded(struct evd_builder *builder, const char *sentence);
 

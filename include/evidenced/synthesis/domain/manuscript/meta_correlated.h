@@ -9,7 +9,9 @@
 /** The assumed correlation, and how intervals and participants are calculated. */
 void evd_correlated_add_assumptions(const struct evd_meta_report *report, struct evd_sentences *out);
 
-/** That the total was fitted at other correlations, and then what those gave. */
+/**
+ * Sentences on refitting the total at other correlations: one function states the method, and the other the results.
+ */
 void evd_correlated_add_other_method(const struct evd_meta_result *result, struct evd_sentences *out);
 void evd_correlated_add_other_results(const struct evd_meta_result *result, struct evd_sentences *out);
 

@@ -13,13 +13,16 @@ void evd_meta_say_if(const struct evd_meta_report *report, bool condition, const
 /** " for SUBJECT", or nothing if that is NULL. Constant, or in the arena. */
 const char *evd_meta_for(const char *subject, struct evd_arena *arena);
 
-/** That the analysis has too many rows, and what the limit is. */
+/** A sentence which says that the analysis has too many rows, and what the limit is. */
 const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_arena *arena);
 
 /** Where the calculation departs from what the model's name says: conventions, exact intervals and fallbacks. */
 void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_sentences *out);
 
-/** Its two halves: conventions and fallbacks; and what is done where there are few or no events. */
+/**
+ * The two halves of evd_meta_add_exceptions: conventions and fallbacks, and what is done where there are few or no
+ * events.
+ */
 void evd_meta_add_departures(const struct evd_meta_report *report, struct evd_sentences *out);
 void evd_meta_add_sparse_data_rules(const struct evd_meta_report *report, struct evd_sentences *out);
 
@@ -33,7 +36,10 @@ void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, st
 void evd_meta_add_cautions(const struct evd_meta_report *report, struct evd_sentences *out);
 void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
 
-/** Its parts in the words of a paper. Those about the model have no numbers, so it says them once for all analyses. */
+/**
+ * The two parts of evd_meta_add_cautions, in the words of a paper. Those about the model have no numbers, so a paper
+ * can state them once for all analyses.
+ */
 void evd_meta_add_total_cautions(const struct evd_meta_report *report, struct evd_sentences *out);
 void evd_meta_add_model_cautions(const struct evd_meta_report *report, struct evd_sentences *out);
 

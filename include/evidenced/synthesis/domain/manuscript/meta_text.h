@@ -105,7 +105,7 @@ struct evd_meta_range {
     size_t count, change_count; /* the latter differ from the whole in whether their interval includes no effect */
 };
 
-/** Of a subgroup. The index after the last one gives the total. */
+/** The range of a subgroup's leave-one-out estimates. The index after the last subgroup gives that of the total. */
 struct evd_meta_range evd_meta_range_without_each(const struct evd_meta_result *result, size_t index);
 
 /** Is its Hartung-Knapp interval narrower than Wald's, by enough to show in print? */

@@ -13,7 +13,7 @@ struct evd_retraction_coverage {
     int64_t ended_at; /* when the project moved to a server without a list; 0: new studies are still looked up */
 };
 
-/* Of the included reports. Zero, but for the coverage, before the first is added. */
+/* What is known about retractions of the included reports. Before the first is added, all but `coverage` is zero. */
 struct evd_retraction_facts {
     struct evd_retraction_coverage coverage;
     int64_t reports, uncovered;

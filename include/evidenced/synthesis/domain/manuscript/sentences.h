@@ -33,7 +33,7 @@ void evd_meta_cite_here(uint64_t works, struct evd_sentences *out);
 /** Joined by spaces, without citations. Ends with a NUL, in their arena. */
 struct evd_text evd_sentences_text(struct evd_sentences sentences);
 
-/** Without its full stop. A work that the manuscript has cited already is not cited again. */
+/** Writes the sentence without its full stop. A work that the manuscript has cited already is not cited again. */
 void evd_sentence_write(struct evd_sentence sentence, struct evd_builder *builder);
 
 #endif

@@ -39,7 +39,7 @@ const char *evd_bias_topic(const struct evd_bias_tool *tool);
 /** The same at the start of a sentence. */
 const char *evd_bias_heading(const struct evd_bias_tool *tool);
 
-/** Its name, or "Other domains" if it has none. */
+/** The tool's name, or "Other domains" if it has none. */
 struct evd_text evd_bias_tool_name(const struct evd_bias_tool *tool);
 
 /** The short name of an item in figures and tables: its own code, or else "D1" for a domain of bias and "Q1". */
@@ -76,7 +76,7 @@ struct evd_bias_row {
     bool is_complete;
 };
 
-/** Its name without the number of a repeat. */
+/** The row's name without the number that marks a repeat. */
 static inline struct evd_text evd_bias_row_title(const struct evd_bias_row *row) {
     return (struct evd_text){row->name.bytes, row->name.size_bytes - row->number_bytes};
 }

@@ -91,7 +91,9 @@ const struct evd_meta_measure_info *evd_result_estimated_measure(const struct ev
 /** Is it an estimate of a ratio? */
 bool evd_result_is_ratio(const struct evd_result *result);
 
-/** Its type; for an estimate that arms' numbers could give, the type of those numbers. */
+/**
+ * The type as which a result is pooled: its own or, for an estimate that arms' numbers could give, the type of those.
+ */
 enum evd_result_type evd_result_pooled_type(const struct evd_result *result);
 
 /** The unit of a mean difference or of a single group's rate. Empty for other results, whose effect sizes have none. */

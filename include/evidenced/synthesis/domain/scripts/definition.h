@@ -40,7 +40,7 @@ bool evd_runs_equal(const struct evd_script_run *a, const struct evd_script_run 
 struct evd_script_item evd_script_item_of(const struct evd_script_definition *definition, int kind,
                                           struct evd_text name);
 
-/** Of an uploaded figure or file. The same bytes always have the same id. */
+/** The id of an uploaded figure or file. The same bytes always have the same id. */
 evd_uuid evd_upload_id(evd_uuid project, struct evd_text bytes);
 
 #endif

@@ -26,7 +26,7 @@ struct evd_value_line {
 /** What is wrong with a line whose numbers are finite or missing, as a constant sentence. NULL if nothing is. */
 const char *evd_value_line_fault(const struct evd_value_line *line);
 
-/** Of a line without a fault, wholly in the arena. The caller sets its place. */
+/** The value of a line that has no fault, wholly in the arena. The caller sets its place. */
 struct evd_run_value evd_run_value_of(const struct evd_value_line *line, struct evd_arena *arena);
 
 /** "14 studies and 1,200 participants", as far as the value states them. May be empty. */

@@ -35,10 +35,10 @@ enum evd_review_fit {
 /** An estimate from typical sizes. Use it to warn, never to refuse. */
 enum evd_review_fit evd_review_fit_estimate(struct evd_review_size size);
 
-/** For the authors. NULL if it fits. */
+/** The warning to show to the authors, or NULL if the review fits. */
 const char *evd_review_fit_warning(enum evd_review_fit fit);
 
-/** Of the pages of its uploaded figures, which have a limit of their own. */
+/** The size of the manuscript's uploaded figures, which have a limit of their own. */
 size_t evd_manuscript_picture_bytes(const struct evd_manuscript *manuscript);
 
 /** Do so many listings exceed a version, even if each is as short as it can be? */

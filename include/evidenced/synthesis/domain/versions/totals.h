@@ -27,7 +27,7 @@ struct evd_shift {
     struct evd_text warning; /* a sentence */
 };
 
-/** Of the total's interval. Without a total, of the first subtotal that has one. */
+/** How the total's interval has shifted. Without a total, that of the first subtotal that has an interval. */
 struct evd_shift evd_shift_of(const struct evd_pooled_totals *before, const struct evd_pooled_totals *after,
                               struct evd_arena *arena);
 

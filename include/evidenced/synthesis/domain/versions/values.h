@@ -20,7 +20,9 @@ struct evd_value_lists {
     struct evd_arena *arena;
 };
 
-/** Its totals, rows, prediction intervals, other models, coefficients and tests. Copies what it keeps. */
+/**
+ * Adds an analysis's totals, rows, prediction intervals, other models, coefficients and tests. Copies what it keeps.
+ */
 void evd_value_lists_add_analysis(struct evd_value_lists *lists, const struct evd_analysis_result *result,
                                   struct evd_arena *scratch);
 

@@ -28,7 +28,7 @@ bool evd_title_extends(struct evd_text title, struct evd_text other);
 /** "Death" and "Death at 5 years" for the event "death". */
 bool evd_title_is_event(struct evd_text title, struct evd_text event);
 
-/** Those, and also "Death from stroke". */
+/** As evd_title_is_event, but "Death from stroke" also matches the event "death". */
 bool evd_title_is_kind_of(struct evd_text title, struct evd_text event, struct evd_arena *arena);
 
 /** "Pain at discharge" does. */

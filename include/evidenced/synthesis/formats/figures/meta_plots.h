@@ -28,7 +28,9 @@ void evd_meta_write_bubble(const struct evd_meta_report *report, struct evd_buff
 /** The lines of the leave-one-out plot, without its diamonds. */
 size_t evd_meta_leave_one_out_count(const struct evd_meta_result *result);
 
-/** Its lines have data-row too. Without any, it only says why. */
+/**
+ * Writes the leave-one-out plot. Its lines have the attribute data-row too. Without any line, the figure only says why.
+ */
 void evd_meta_write_leave_one_out(const struct evd_meta_report *report, struct evd_buffer *out);
 
 #endif

@@ -35,7 +35,7 @@ void evd_results_input_add(struct evd_results_input *input, const struct evd_res
                            struct evd_arena *scratch);
 struct evd_input_table evd_results_input_table(const struct evd_results_input *input, struct evd_arena *arena);
 
-/** As data/NAME.csv has it, with `all_columns` (see outdated.h). In the arena. */
+/** The table as the text of data/NAME.csv, with `all_columns` (see outdated.h). In the arena. */
 struct evd_text evd_input_csv(const struct evd_cell_table *table, struct evd_arena *arena);
 
 #endif

@@ -33,7 +33,10 @@ bool evd_answer_may_be_joined(struct evd_text answer);
 struct evd_analysis_source;
 struct evd_grade_conclusion;
 
-/** Their `shown_as` and `last_time`. A version of 0.8.0 or earlier has these only within a longer text. */
+/**
+ * A source's `shown_as`, and a conclusion's `last_time`. A version of 0.8.0 or earlier has these only within a longer
+ * text.
+ */
 struct evd_text evd_source_name(const struct evd_analysis_source *source, struct evd_arena *arena);
 struct evd_text evd_conclusion_last_time(const struct evd_grade_conclusion *conclusion, struct evd_arena *arena);
 

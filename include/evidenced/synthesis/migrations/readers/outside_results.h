@@ -54,7 +54,7 @@ void evd_outside_finish(struct evd_synthesis_result *result, const struct evd_ou
 struct evd_script_definition *evd_outside_as_script(const struct evd_outside_definition *definition,
                                                     struct evd_arena *arena);
 
-/** Its estimate, if it has one, as a value without a term. In the arena; borrows the texts. */
+/** The outside result's estimate, if it has one, as a value without a term. In the arena; borrows the texts. */
 struct evd_run_values evd_outside_values(const struct evd_outside_definition *definition, struct evd_arena *arena);
 
 /** What a row of the summary of findings shows of a finished result, and what its rating rests on. */

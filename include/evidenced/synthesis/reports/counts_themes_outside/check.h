@@ -8,7 +8,10 @@
 /** What needs no other record. */
 void evd_synthesis_check(const struct evd_synthesis_definition *definition, struct evd_errors *errors);
 
-/** That, and then whether what it refers to exists. `stored` is NULL for a new synthesis. Fetches. */
+/**
+ * Runs evd_synthesis_check, and then checks that what the definition refers to exists. `stored` is NULL for a new
+ * synthesis. Fetches.
+ */
 void evd_synthesis_check_edit(struct evd_call *call, const struct evd_synthesis_definition *definition,
                               const struct evd_synthesis_definition *stored, struct evd_errors *errors);
 

@@ -25,7 +25,7 @@ struct evd_labelled_plan {
     const struct evd_glossary *glossary;
 };
 
-/** Of the plan's forms, those in stages, and `forms`. See evd_glossary_read. */
+/** Reads the glossary of the plan's forms, those in stages, and `forms`. See evd_glossary_read. */
 const struct evd_glossary *evd_plan_glossary_read(struct evd_call *call, const struct evd_analysis_plan *plan,
                                                   struct evd_uuids forms);
 

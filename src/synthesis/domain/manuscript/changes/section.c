@@ -106,7 +106,7 @@ static void write_status(struct evd_builder *builder, size_t count, const char *
     evd_builder_print(builder, ". ");
 }
 
-/* As when an analysis loses or gains a trial without events. */
+/* Says how many changed analyses still have the same result, as when one loses or gains a trial without events. */
 static void write_same_results(const struct evd_review_changes *changes, struct evd_builder *builder) {
     size_t changed = 0, same = 0;
     for (size_t i = 0; i < changes->analyses.count; i++) {

@@ -113,7 +113,10 @@ static struct evd_text needed_of(double needed, struct evd_arena *arena) {
     return isinf(needed) ? ((struct evd_text){0}) : evd_meta_decimal(needed, arena);
 }
 
-/* Its footnote takes the room of the one on an obstacle, which the effect does not have. */
+/*
+ * Adds the number needed to treat. The row has room for its footnote, because an effect with such a number has no
+ * footnote on an obstacle.
+ */
 static struct evd_grade_number_needed *add_number_needed(struct evd_grade_cells *cells,
                                                          const struct evd_evidence *evidence, size_t at) {
     struct evd_arena *arena = cells->arena;
@@ -164,7 +167,7 @@ static void add_effect(struct evd_grade_cells *cells, const struct evd_grade_for
     view->number_needed = add_number_needed(cells, evidence, at);
 }
 
-/* One group has nothing to compare, so the columns for that give the spread. */
+/* A single group has no comparison, so the columns for one show the studies' range and the prediction interval. */
 static void add_spread(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
     const char *range = evd_grade_study_range(format);
     if (range != NULL) evd_grade_line(cells, EVD_GRADE_COLUMN_COMPARATOR, range);
@@ -204,7 +207,10 @@ static void note_important(struct evd_grade_cells *cells, const struct evd_grade
         EVD_META_PRINT(cells->arena, "The smallest important effect was taken to be %s.", cells->row->important.bytes));
 }
 
-/* Only where the authors would expect the control arms to give an absolute effect, or stated a risk in vain. */
+/*
+ * Asks the authors for an assumed risk, but only if they would expect the control arms to give an absolute effect, or
+ * if their stated risk is unusable.
+ */
 static struct evd_text request_of(const struct evd_evidence *evidence) {
     for (size_t i = 0; i < evidence->effect_count; i++) {
         enum evd_absolute_obstacle obstacle = evidence->effects[i].obstacle;
@@ -218,7 +224,7 @@ static struct evd_text request_of(const struct evd_evidence *evidence) {
     return (struct evd_text){0};
 }
 
-/* Of the row's subgroup, or their count for the total. */
+/* The index of the row's subgroup, or the number of subgroups if the row is for the total. */
 static size_t fit_index(const struct evd_evidence *evidence) {
     const struct evd_meta_result *meta = &evidence->pooling->meta;
     size_t at = 0;
@@ -245,7 +251,7 @@ static const char *without_converted(const struct evd_grade_format *format) {
                           has_other_model ? evd_meta_model_name(meta->unconverted_model, meta->settings.measure) : "");
 }
 
-/* They share a footnote, because a row has room for only EVD_GRADE_ROW_FOOTNOTES. */
+/* Puts all cautions into one footnote, because a row has room for only EVD_GRADE_ROW_FOOTNOTES. */
 static void note_cautions(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
     const struct evd_evidence *evidence = format->evidence;
     const char *converted = without_converted(format);

@@ -14,7 +14,10 @@ static const struct evd_synthesis_result *find(struct evd_synthesis_results all,
     return NULL;
 }
 
-/* Ratings store it, so what goes into it must not change. */
+/*
+ * The digest that a rating of a run's value stores. Its inputs must never change, or stored ratings would no longer
+ * match.
+ */
 static evd_uuid digest_of(const struct evd_rated_value *rated, const struct evd_grade_row *row, struct evd_text term,
                           bool is_outdated, struct evd_arena *arena) {
     const struct evd_text parts[] = {

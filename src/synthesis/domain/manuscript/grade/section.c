@@ -5,7 +5,10 @@
 #include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/manuscript/grade/text.h"
 
-/* It takes the sentence from the row's cell, which omits the row's name and the sides. `heading` stands above it. */
+/*
+ * Writes a row's certainty and conclusion below `heading`. The conclusion is copied from the row's cell, which omits
+ * the row's name and the sides.
+ */
 static void write_certainty(const struct evd_grade_row_view *row, struct evd_text subgroup, struct evd_text heading,
                             struct evd_builder *builder) {
     struct evd_arena *arena = evd_builder_arena(builder);

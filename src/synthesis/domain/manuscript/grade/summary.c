@@ -92,7 +92,7 @@ static struct evd_grade_result *result_of_evidence(const struct evd_grade_format
 static struct evd_grade_result *result_of_narrative(const struct evd_grade_row *row, struct evd_arena *arena) {
     if (row->study_count == 0) return NULL;
     const struct evd_text narrative = evd_text_trim(row->narrative);
-    /* Its rating reads no protocol, so the text does not say who was studied. */
+    /* A narrative rating does not read the protocol, which names the subjects, so the text says only "n". */
     const char *size = row->participants == 0
                            ? ""
                            : EVD_META_PRINT(arena, " (n = %s)", evd_count_rounded((double)row->participants, arena));

@@ -55,7 +55,10 @@ struct evd_grade_phrase evd_grade_pooled(const struct evd_grade_format *format, 
         range(evd_meta_value_text(meta, shown.lower), evd_meta_value_text(meta, shown.upper), format->arena)};
 }
 
-/* Those of the analysis. On a stated scale two, or as many as its interval needs. */
+/*
+ * The decimals for printed means: normally the analysis's own. An effect that is re-expressed on a stated scale gets
+ * two, or more if its interval is narrow.
+ */
 static int decimals_of_means(const struct evd_grade_format *format) {
     const struct evd_meta_shown *difference = &format->evidence->effects[0].absolute.difference;
     double width = difference->upper - difference->lower;

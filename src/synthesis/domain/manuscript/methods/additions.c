@@ -42,7 +42,10 @@ static void add_added(const struct evd_late_items *items, struct evd_builder *bu
     }
 }
 
-/* A reviewer may have answered it while it was optional, so this does not say that it was not collected. */
+/*
+ * Reports questions that became required. A reviewer may have answered them while they were optional, so this does not
+ * call them "not collected".
+ */
 static void add_required(const struct evd_late_items *items, struct evd_builder *builder) {
     if (items->required.count == 0) return;
     evd_builder_print(builder, "An answer to %s", count_items(items->required, builder));

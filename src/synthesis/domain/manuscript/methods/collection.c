@@ -149,7 +149,9 @@ static struct evd_text group_of(const struct evd_outcome_sorting *sorting, struc
     return label;
 }
 
-/* What the paper says of an imported outcome: its rank and its event. */
+/*
+ * The rank and the event on which two listed outcomes agree. The paper reports nothing else about an imported outcome.
+ */
 static struct evd_listed_outcome *in_common(const struct evd_listed_outcome *a, const struct evd_listed_outcome *b,
                                             struct evd_arena *arena) {
     struct evd_listed_outcome *both = EVD_NEW(arena, struct evd_listed_outcome);

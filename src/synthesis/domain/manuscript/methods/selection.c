@@ -13,7 +13,7 @@ void evd_methods_add_team(const char *start, const struct evd_methods_team *team
                                        {"by two reviewers", team->studies[1]},
                                        {"by three or more reviewers", team->studies[2]}};
     evd_prose_shares(builder, start, shares, EVD_COUNT_OF(shares));
-    /* That one pair did all the work goes without saying. */
+    /* Omit the total if the same two reviewers did every study, because the previous sentence implies it. */
     bool is_obvious = team->reviewers.count == 2 && team->studies[0] == 0;
     if (team->reviewers.count > 1 && !is_obvious)
         evd_builder_print(builder, "In all, %zu reviewers took part. ", team->reviewers.count);

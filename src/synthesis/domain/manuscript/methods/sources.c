@@ -54,7 +54,7 @@ static bool is_of_previous_version(const struct evd_methods *methods, const stru
     return evd_search_precedes_update(search, methods->protocol, methods->origin, methods->previous_end_ms);
 }
 
-/* Those with records come first. */
+/* The searched sources. Those that yielded records come first. */
 static struct sources sources_of(const struct evd_methods *methods, struct evd_arena *arena) {
     static const enum evd_flow_key keys[] = {EVD_FLOW_DATABASES, EVD_FLOW_REGISTERS, EVD_FLOW_WEBSITES,
                                              EVD_FLOW_ORGANISATIONS, EVD_FLOW_CITATIONS};

@@ -105,7 +105,10 @@ static const char *full_name_of(const struct evd_meta_settings *settings) {
     return evd_meta_model_name(settings->model, settings->measure);
 }
 
-/* For several analyses at once: no count, and the interval and the scale have their own topics. */
+/*
+ * Names a model that several analyses share. It gives no count, and leaves the interval and the scale to their own
+ * topics.
+ */
 static void write_shared_model(const struct evd_meta_settings *settings, const struct evd_meta_survey *survey,
                                struct evd_sentences *out) {
     evd_meta_cite_if(survey->has_wald || survey->has_hartung_knapp,
@@ -119,7 +122,7 @@ static void write_shared_lack_of_fit(const struct evd_meta_result *result, const
         EVD_SAY(out, "We pooled results only within subgroups.");
     else if (result->overall.row_count > 1 && result->overall.status == EVD_META_NOT_POOLED)
         EVD_SAY(out, "We presented the results without pooling them.");
-    else if (result->overall.row_count < 2) /* it stands for several analyses, so it cannot count the studies */
+    else if (result->overall.row_count < 2) /* the sentence covers several analyses, so it gives no count */
         EVD_SAY(out, "Nothing was pooled.");
     else
         write_no_fit(result, survey, "the results", out);

@@ -113,7 +113,10 @@ static const char *entry_criteria(struct evd_written_analyses analyses, struct e
                           with_time < evd_analyses_count(analyses, EVD_MAIN_ANALYSES) ? " (if it had one)" : "");
 }
 
-/* Of the main analyses. A RevMan file has the studies of each analysis, but not the rule that chose them. */
+/*
+ * Says how studies entered the main analyses. An import gets a gap: a RevMan file has each analysis's studies, but not
+ * the rule that chose them.
+ */
 static void add_entry_rule(struct evd_written_analyses analyses, struct evd_builder *builder) {
     const size_t main_count = evd_analyses_count(analyses, EVD_MAIN_ANALYSES);
     bool has_exceptions = false, takes_longest = false, lists_unplaced = false;

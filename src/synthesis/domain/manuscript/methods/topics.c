@@ -3,7 +3,10 @@
 
 #include <string.h>
 
-/* Its results say that nothing was pooled. So do the methods, if that is true of all. */
+/*
+ * Can the methods omit this topic for an analysis with nothing to pool? They can if another analysis pools, because the
+ * results then name the exception. If none pools, the methods say so.
+ */
 static bool is_moot(struct evd_written_analyses analyses, size_t at, enum evd_meta_topic topic,
                     enum evd_analysis_group group) {
     if ((topic < EVD_META_MODEL || topic > EVD_META_HETEROGENEITY) && topic != EVD_META_SENSITIVITY) return false;

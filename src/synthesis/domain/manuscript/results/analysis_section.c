@@ -55,7 +55,7 @@ static void add_row_numbers(const struct evd_written_analysis *analysis, struct 
                       analysis->number.bytes);
 }
 
-/* It has no `analysis`, by which readers of the manuscript find an analysis's own forest plot. */
+/* The figure gets no `analysis`, because code that reads the manuscript finds an analysis's own forest plot by that. */
 static void add_leave_one_out(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
     const char *id = evd_builder_id(builder, "leave-one-out", analysis->id);
     if (analysis->leave_one_out.count == 0) return;
@@ -134,7 +134,7 @@ static void add_subgroups(const struct evd_written_analysis *analysis, struct ev
     evd_builder_print(builder, " gives the results by subgroup. ");
 }
 
-/* That of a further analysis is in the table of its role. */
+/* Writes the table of a main analysis's meta-regression. That of any other analysis is in the table for its role. */
 static void add_regression(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
     if (analysis->role != EVD_ANALYSIS_MAIN || analysis->regression.size_bytes == 0) return;
     const char *id = evd_builder_id(builder, "regression", analysis->id);

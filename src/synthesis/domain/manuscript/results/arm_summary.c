@@ -109,7 +109,7 @@ struct evd_text evd_arm_answers_summary(struct evd_arm_answers answers, bool are
         if (!are_numbers || value.size_bytes == 0) return value;
         return evd_text_print(arena, EVD_TEXT_FMT " in each group", EVD_TEXT_ARG(value));
     }
-    /* Their order is that of random ids. */
+    /* Sort the answers, because they arrive in the order of random ids. */
     qsort(answers.items, answers.count, sizeof *answers.items, compare_answers);
     struct evd_arm_answers joined = {.items = EVD_NEW_ARRAY(arena, struct evd_arm_answer, answers.count)};
     for (size_t first = 0; first < answers.count;) {

@@ -1,4 +1,7 @@
-/* What a count says. Its questions lead the sentence, and its answers stand in brackets, so both may be any name. */
+/*
+ * Sentences that report a count of studies. The questions begin the sentence and the answers go in brackets, so that it
+ * reads well with any labels.
+ */
 #include "evidenced/base/ascii.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/counts.h"
 #include "evidenced/synthesis/domain/manuscript/results/counts.h"
@@ -9,7 +12,7 @@
 
 #include <assert.h>
 
-/* Of more categories that tie, a sentence gives only the number. */
+/* If more categories than this tie, a sentence gives only their number. */
 enum { MOST_NAMED = 4 };
 
 const char *evd_count_percent(int64_t count, int64_t total, struct evd_arena *arena) {

@@ -39,7 +39,7 @@ static const char *id_of(const struct evd_synthesis_result *result, struct evd_b
 
 /* The paragraph. */
 
-/* A count that applies to only some of them says so in its own sentence. */
+/* All studies, including those to which the count does not apply. The count's own sentence mentions those. */
 static int64_t total_of(const struct evd_count_result *result) {
     return result->study_count + result->inapplicable;
 }

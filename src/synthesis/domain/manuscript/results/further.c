@@ -40,7 +40,10 @@ static int64_t count_of(struct evd_written_analyses analyses, enum evd_analysis_
     return count;
 }
 
-/* They share the role of subgroup analyses. */
+/*
+ * Counts the meta-regressions among the analyses of a role. They have no role of their own, and are filed as subgroup
+ * analyses.
+ */
 static int64_t count_regressions(struct evd_written_analyses analyses, enum evd_analysis_role role) {
     int64_t count = 0;
     for (size_t i = 0; role == EVD_ANALYSIS_SUBGROUP && i < analyses.count; i++)
@@ -74,7 +77,7 @@ static bool has_row(const struct evd_written_analysis *analysis, const struct ki
                                             analysis->subgroups.rows.count == 0 || analysis->regression.size_bytes > 0);
 }
 
-/* Its section in the supplement has the exclusions and the cautions. */
+/* Adds a further analysis to its table. Exclusions and cautions are left to its section in the supplement. */
 static void add_row(const struct evd_written_analysis *analysis, bool has_main, struct evd_builder *builder) {
     evd_analysis_begin_row(analysis, true, builder);
     evd_builder_cell(builder);

@@ -90,7 +90,7 @@ static struct sized_results sized_results_of(const struct evd_result_form *form,
     return results;
 }
 
-/* From the arm's results for all its participants. */
+/* An arm's least and greatest size, from those of its results that cover all its participants. */
 static struct evd_arm_size arm_size(struct sized_results results, struct evd_text arm, struct evd_arena *scratch) {
     double least = INFINITY, most = 0;
     for (size_t i = 0; i < results.count; i++) {
@@ -124,7 +124,7 @@ static struct evd_text arms_of(struct evd_described_form *described, const struc
     return evd_arm_sizes_summary(sizes, sorted_names.count, scratch);
 }
 
-/* Of a study's arms or outcomes. */
+/* The names of a study's arms or outcomes, as one text. */
 static struct evd_text names_of(struct evd_described_form *described, const struct evd_result_study *study,
                                 const struct evd_dataset_question *unit, struct evd_arena *scratch) {
     const struct evd_texts names = evd_characteristic_names(&study->elements, unit, scratch);
@@ -248,7 +248,7 @@ static size_t count_answered(const struct evd_described_form *described) {
     return count;
 }
 
-/* One column with the same answer for several studies describes none of them. */
+/* Is a table of the studies worth printing? Not if its only column has the same answer for all of several studies. */
 static bool has_table(const struct evd_described_form *described) {
     const struct evd_described_study *first = described->studies;
     const size_t answered = count_answered(described);
@@ -376,7 +376,7 @@ static size_t name_others(const struct evd_cited_studies *included, const struct
     return count;
 }
 
-/* Its answer on the design, or NULL. */
+/* The study's answer to the question on its design, or NULL. */
 static const struct evd_text *design_of(const struct evd_described_form *described,
                                         const struct evd_described_study *study) {
     for (size_t i = 0; study->reason == EVD_NOT_OMITTED && i < study->answer_count; i++) {

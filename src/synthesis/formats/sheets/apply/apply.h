@@ -83,7 +83,7 @@ unsigned evd_sheet_marks(const struct evd_sheet_block *block, size_t group, enum
 /** The row's text in a column, as the part's map has it, or the part's own text, or the title. */
 struct evd_text evd_sheet_part_text(const struct evd_sheet_place *place, const struct evd_recipe_part *part);
 
-/** That of the first part that has one. */
+/** The text of the source's first part that has one. */
 struct evd_text evd_sheet_first_text(const struct evd_sheet_place *place, struct evd_recipe_source source);
 
 /** A further arm's row may leave out what the first arm's row says. Without the map. */
@@ -105,7 +105,7 @@ struct evd_text evd_sheet_outlined_name(const struct evd_sheet_reader *reader, c
                                         struct evd_recipe_source source,
                                         const struct evd_sheet_row *const rows[EVD_RECIPE_PARTS]);
 
-/** Such a name with the fixed texts. */
+/** Adds the source's fixed texts to a name from evd_sheet_outlined_name. */
 struct evd_text evd_sheet_whole_name(const struct evd_sheet_reader *reader, struct evd_recipe_source source,
                                      struct evd_text name);
 
@@ -152,7 +152,7 @@ void evd_sheet_reject(struct evd_sheet_reader *reader, const struct evd_sheet_pl
 /** The row's cell in this column is accounted for. The column may be NULL. */
 void evd_sheet_use(const struct evd_sheet_place *place, const struct evd_sheet_column *column);
 
-/** It is not taken after all. */
+/** Marks a column as unused again. */
 void evd_sheet_forget_use(const struct evd_sheet_place *place, const struct evd_sheet_column *column);
 
 /** After a row is read: count its cells that were not taken. */
@@ -442,7 +442,7 @@ struct evd_text evd_sheet_ask_about_repeats(struct evd_sheet_reader *reader, con
 /** Refuses the file if a study has this many rows for one outcome. */
 bool evd_sheet_may_repeat(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t number);
 
-/** As the file has it, without the number of a repeat. */
+/** An arm's name as the file has it, without the number that marks a repeat. */
 struct evd_text evd_sheet_arm_name(const struct evd_sheet_reader *reader, size_t study, size_t arm);
 
 /** After all rows: lists the studies that have rows for only one arm, where others compare arms. */

@@ -133,7 +133,7 @@ static void keep_treated_results(struct evd_sheet_reader *reader, size_t study, 
     if (kept > 0) row->given_count = kept;
 }
 
-/* As in the file, although several passes may have read one table. */
+/* Orders rows as in the file, although several passes may have read one table. */
 static int compare_rows(const void *left, const void *right) {
     const struct evd_sheet_described_row *a = left, *b = right;
     const size_t first = a->sheet->table, second = b->sheet->table;

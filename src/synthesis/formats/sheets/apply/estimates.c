@@ -16,7 +16,7 @@ static struct evd_scale stated_scale(const struct evd_sheet_block *block) {
     return part == NULL ? ((struct evd_scale){0}) : evd_scale_named(part->text);
 }
 
-/* Does it say that all of its ratios are logarithms, whatever their measure? */
+/* Does the block's recipe say that all its ratios are logarithms, whatever their measure? */
 static bool says_log(const struct evd_sheet_block *block) {
     const struct evd_recipe_source source = block->slots[0]->of[EVD_HOLDS_MEASURE];
     for (size_t i = 0; i < source.count; i++)

@@ -49,7 +49,10 @@ static size_t named_experiment(struct evd_sheet_reader *reader, const struct evd
     return own->latest_experiment = *number;
 }
 
-/* Its name is a number that no earlier sheet has given to another. */
+/*
+ * Adds an experiment that the sheet does not name. It is named by the first number that no experiment of this study
+ * has, in any sheet.
+ */
 static size_t add_unnamed_experiment(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                      struct evd_sheet_study *own) {
     for (size_t count = own->experiment_count + 1;; count++) {

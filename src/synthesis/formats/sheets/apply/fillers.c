@@ -1,4 +1,6 @@
-/* What programs such as RevMan add to a table that they export: zeros in unused cells, and totals above their rows. */
+/*
+ * Recognises filler in tables that programs such as RevMan export: zeros in unused cells, and totals above their rows.
+ */
 #include "synthesis/formats/sheets/apply/apply.h"
 
 #include "evidenced/base/array.h"

@@ -35,7 +35,10 @@ static struct evd_text essence_of(struct evd_sheet_reader *reader, struct evd_te
     return size == 0 ? text : (struct evd_text){bytes, size};
 }
 
-/* Only a person parts them. A name in a column of studies is the team's own, and may stand for several reports. */
+/*
+ * Asks whether rows with one label are different studies. Only a person's answer separates them. None is proposed for a
+ * column of study names, because a team's own name may cover several reports.
+ */
 static bool are_apart(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                       const struct evd_sheet_column *column) {
     static struct evd_imported_option options[] = {OPTION("apart", "Different studies"),

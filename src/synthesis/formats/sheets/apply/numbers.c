@@ -6,7 +6,7 @@
 
 #include <math.h>
 
-/* One cell while it is read. */
+/* The state of reading one cell's numbers. */
 struct reading {
     struct evd_sheet_reader *reader;
     const struct evd_sheet_place *place;
@@ -353,7 +353,7 @@ static bool has_several_spreads(const struct evd_sheet_place *place, const struc
     return count > 1;
 }
 
-/* One number with the role of an interval is half its width. */
+/* A single number in an interval's column is half of the interval's width. Derives the limits from it. */
 static void take_half_width(const struct evd_sheet_reader *reader, struct evd_sheet_numbers *numbers) {
     const double half = evd_sheet_double(numbers->of[EVD_HOLDS_INTERVAL]),
                  mean = evd_sheet_double(

@@ -100,7 +100,10 @@ void evd_sheet_drop_stray_baselines(struct evd_sheet_reader *reader) {
 
 enum { SEVERAL = EVD_IMPORTED_RESULTS + 1 }; /* instead of a result's index */
 
-/* Of an arm's scores on one scale: those at `time` in the result's row, or those of all rows if it is NULL. */
+/*
+ * The index's entry for an arm's scores on one scale: those at `time` in the result's row, or those of all rows if
+ * `time` is NULL.
+ */
 static size_t *series_position(struct evd_sheet_reader *reader, const struct evd_imported_study *study,
                                const struct evd_imported_result *result, const struct evd_text *time) {
     const struct evd_imported_outcome *outcome = &reader->review.outcomes[result->outcome];

@@ -5,7 +5,7 @@
 
 enum { PERCENT = 100 };
 
-/* In all rows, so that a filter does not change what the column holds. */
+/* The largest number in the column. All rows count, so that a filter does not change how the column is read. */
 static double largest_in(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                          struct evd_sheet_column *column) {
     if (column->largest != 0) return column->largest;

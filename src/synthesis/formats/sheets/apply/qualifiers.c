@@ -81,7 +81,7 @@ static struct evd_text ask_about_value(struct evd_sheet_reader *reader, const st
     return evd_sheet_ask(reader, question);
 }
 
-/* One of the role's answers. Empty while its question is open. */
+/* What a recipe's part means in this row, as one of the role's answers. Empty while the question about it is open. */
 static struct evd_text meaning_in(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                   enum evd_column_role role, const struct evd_recipe_part *part) {
     if (part->kind == EVD_PART_TEXT) return part->text;

@@ -329,7 +329,10 @@ static void use_numbers(const struct evd_sheet_place *place, const struct evd_sh
             evd_sheet_use(place, numbers->from[role]);
 }
 
-/* One arm's numbers make no comparison, so its trial would be missing from the plot without a word. */
+/*
+ * Lists a row in which only one arm has numbers. It makes no comparison, so the trial would silently be missing from
+ * the plot.
+ */
 static void list_lone_arm(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                           const struct evd_sheet_block *block, const struct evd_sheet_result *result) {
     size_t arms = 0, filled = 0;

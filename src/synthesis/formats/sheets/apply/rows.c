@@ -341,7 +341,10 @@ static bool has_several_names(struct evd_sheet_reader *reader, struct evd_sheet_
     return false;
 }
 
-/* Such a column is ignored where a person has named the one intervention. */
+/*
+ * Does a column name the exposure of each estimate? A column with only one name is ignored if a person has named the
+ * intervention.
+ */
 static bool names_exposures(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
     const struct evd_recipe_source *source =
         place->sheet->block_count == 0 ? NULL : evd_sheet_exposure_source(place->sheet->blocks);

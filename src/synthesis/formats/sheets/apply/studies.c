@@ -1,4 +1,4 @@
-/* What rows say about their studies: references and risk of bias. */
+/* Reads what a sheet's rows say about their studies: references and risk of bias. */
 #include "synthesis/formats/sheets/apply/apply.h"
 
 #include "evidenced/base/array.h"
@@ -140,7 +140,10 @@ static bool ask_if_inapplicable(struct evd_sheet_reader *reader) {
     return equals(evd_sheet_ask(reader, question), "notApplicable");
 }
 
-/* Only beside a judgement: a row of nothing but NA was not assessed. */
+/*
+ * Does the cell mean "not applicable"? Only in a row that has a judgement, because a row of nothing but NA was not
+ * assessed.
+ */
 static bool is_inapplicable(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                             struct evd_text text) {
     const bool is_spelled = is_listed(text, "not applicable");

@@ -40,7 +40,7 @@ static size_t read_counts(const struct evd_sheet_place *place, size_t at, double
     return cell.shape == EVD_SHAPE_FRACTION ? 2 : 1;
 }
 
-/* Its value is NAN if the cell has none. */
+/* Reads a cell as a mean. The value is NAN if the column holds no means or the cell has no number. */
 static struct mean read_mean(const struct evd_sheet_sums *sums, const struct evd_sheet_place *place, size_t at) {
     if (place->sheet->columns[at].role != EVD_HOLDS_MEAN) return (struct mean){.value = NAN};
     const struct evd_sheet_cell cell = evd_sheet_cell_parse(place->row->cells[at].text);

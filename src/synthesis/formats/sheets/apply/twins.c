@@ -12,7 +12,7 @@ static bool ask_if_twice(struct evd_sheet_reader *reader, const struct evd_sheet
     const struct evd_text id = evd_sheet_question_id(reader, "twice", place->label),
                           *asked = evd_sheet_asked(reader, id);
     if (asked != NULL) return equals(*asked, "skip");
-    /* Only unanswered ones count, so the others are asked once these are answered. */
+    /* Only unanswered doubts count towards the limit, so the remaining ones are asked once these are answered. */
     if (evd_sheet_choice(reader, id).size_bytes == 0 && reader->twin_doubts++ >= MOST_DOUBTS) return false;
     const struct evd_imported_question question = {.id = id, DOUBT(options, 0)};
     const struct evd_text answer =

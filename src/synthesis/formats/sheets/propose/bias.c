@@ -121,7 +121,7 @@ static bool is_in_doubt(const struct evd_sheet_reader *reader, const struct evd_
            evd_sheet_count_cells(reader, sheet, column, is_judgement) > 0;
 }
 
-/* One question covers them all. A person can still correct a single column. */
+/* Asks one question about all columns that may rate the risk of bias. A person can still correct a single column. */
 static void ask_about_ratings(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     bool *is_doubted = EVD_NEW_ARRAY(reader->arena, bool, sheet->column_count);
     struct evd_buffer names;
@@ -139,7 +139,10 @@ static void ask_about_ratings(struct evd_sheet_reader *reader, struct evd_result
         if (is_doubted[i]) demote(sheet, &sheet->columns[i]);
 }
 
-/* One column among results is the overall risk, unless it names a domain. An existing form may ask for it by name. */
+/*
+ * Finds a single column of judgements among the results. It is the overall risk of bias, unless it names a domain. This
+ * is skipped for an existing form, which may ask for the column by name.
+ */
 static void find_lone_judgement(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     EACH_COLUMN(column, sheet) {
         if (reader->file->needs_outcome_names || column->role != EVD_HOLDS_CHARACTERISTIC ||

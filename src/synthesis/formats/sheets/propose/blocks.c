@@ -318,7 +318,7 @@ static void find_blocks(struct evd_sheet_reader *reader, struct evd_result_sheet
     if (is_wide && kept == 1) evd_sheet_find_whole_sample(reader, sheet, first);
 }
 
-/* Its heading may be misread, so a person should see that it is in no analysis. */
+/* Lists a numeric column that is in no result. Its heading may have been misread, so a person should see that. */
 static void list_unused_value(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                               const struct evd_sheet_column *column) {
     const bool names_estimate = (column->heading->numbers & EVD_COLUMN_BIT(EVD_HOLDS_ESTIMATE)) != 0 &&

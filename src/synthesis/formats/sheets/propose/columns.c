@@ -133,7 +133,7 @@ enum evd_column_role evd_sheet_role_of(const struct evd_sheet_reader *reader, co
     return role;
 }
 
-/* Also counts NR and the like. */
+/* Counts the column's cells that are not empty, including NR and the like. */
 static size_t count_written(const struct evd_result_sheet *sheet, const struct evd_sheet_column *column) {
     size_t count = 0;
     for (size_t at = sheet->first_data_row; at < sheet->row_count; at++)

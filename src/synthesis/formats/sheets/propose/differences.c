@@ -115,7 +115,7 @@ static struct suspect *find_suspects(struct evd_sheet_reader *reader, const stru
         const struct evd_text events = evd_sheet_propose_events(reader, sheet, column);
         if (events.size_bytes > 0) suspect->proposal = events;
         if (!is_listed(suspect->proposal, "characteristic|ignore")) suspect->reasons |= HAS_PROPOSAL;
-        /* It may be what explains them, such as a subgroup or an experiment. */
+        /* The column may explain the repeated rows, as a subgroup or an experiment would, so propose no answer. */
         else if (has_unexplained_rows && (suspect->reasons & TELLS_ROWS_APART) != 0)
             suspect->proposal = EVD_TEXT("");
     }
@@ -124,7 +124,7 @@ static struct suspect *find_suspects(struct evd_sheet_reader *reader, const stru
 
 static void list_differences(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                              const struct suspect *suspects, const struct evd_sheet_entry *entries, size_t count) {
-    /* Whoever confirms a result on the screen should have seen all of them. */
+    /* List more differences on a screen, because a person who confirms a result there should have seen all of them. */
     const size_t most = reader->file->shows_cells && reader->review.difference_count < MOST_LISTED
                             ? EVD_IMPORTED_QUESTIONS
                             : EVD_IMPORTED_DIFFERENCES;

@@ -410,7 +410,7 @@ static bool numbers_arm(const struct words *words, size_t at) {
                        "h|hours|d|day|days|w|wk|wks|week|weeks|mo|month|months|y|yr|year|years|mg|c"));
 }
 
-/* Its bit in a set of measured words, or 0. */
+/* The bit of "weight" or "rate" in a set of such words, or 0 for any other word. */
 static unsigned measured_word(struct evd_text word) {
     return (unsigned)equals(word, "weight") | (unsigned)equals(word, "rate") << 1U;
 }

@@ -79,7 +79,7 @@ static bool ends_apart(const struct evd_result_sheet *sheet, const struct extent
     return table.filled > 0 && table.end != list->rows.end;
 }
 
-/* Only these can be left out, so a wrong guess changes no result. */
+/* Only descriptive columns can be left out as a key, so a wrong guess changes no result. */
 static bool is_description(const struct evd_result_sheet *sheet, size_t column) {
     return sheet->columns[column].role == EVD_HOLDS_CHARACTERISTIC;
 }

@@ -26,7 +26,10 @@ static struct evd_text label_in(const struct evd_result_sheet *sheet, const stru
                     : EVD_TEXT("");
 }
 
-/* As "Mean (2 of 3)" if other columns have it too, because an inserted block would then leave it in its place. */
+/*
+ * A column's heading, numbered as in "Mean (2 of 3)" if others share it. Without the number, an inserted block of
+ * columns would go unnoticed.
+ */
 static struct evd_text heading_of(const struct evd_result_sheet *sheet, const struct evd_sheet_column *own,
                                   struct evd_arena *arena) {
     enum { NUMBERS_BYTES = 20 };
@@ -61,7 +64,7 @@ static struct evd_recipe_part present_names(const struct evd_sheet_reader *reade
     return names;
 }
 
-/* With or without its place among equal ones. */
+/* Does some column have the heading `former`, with or without a suffix such as "(2 of 3)"? */
 static bool has_heading(const struct evd_result_sheet *sheet, struct evd_text former) {
     size_t end = former.size_bytes;
     while (end > 0 && former.bytes[end - 1] != '(')

@@ -30,7 +30,7 @@ static bool asks_to_keep(struct evd_sheet_reader *reader, const struct evd_resul
     return equals(answer, "keep");
 }
 
-/* Not a heading, a number or a word for a missing value. */
+/* Does the cell hold text other than its heading, a number or a word for a missing value? */
 static bool has_words(const struct evd_result_sheet *sheet, size_t at, const struct evd_sheet_column *column) {
     const struct evd_text text = evd_sheet_text(&sheet->rows[at], column);
     return at >= sheet->first_data_row && evd_sheet_cell_parse(text).shape == EVD_SHAPE_TEXT &&

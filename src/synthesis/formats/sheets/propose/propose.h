@@ -150,7 +150,7 @@ void evd_sheet_describe(struct evd_sheet_reader *reader, struct evd_result_sheet
 
 /* recipes.c */
 
-/** One for each draft. A table without results gets one without numbers. */
+/** Proposes a recipe for each draft. A table without results gets a recipe without numbers. */
 struct evd_recipes evd_sheet_propose_recipes(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet);
 
 /** After all tables: keeps apart the outcomes that only their sheets tell apart, and asks if there are several. */
@@ -168,7 +168,7 @@ void evd_sheet_map_measures(struct evd_sheet_reader *reader, const struct evd_re
 /** Start a table wherever a recipe starts below a further row of headings. Refuses a recipe that has no rows. */
 void evd_sheet_split_for_recipes(struct evd_sheet_reader *reader);
 
-/** Those that read some of the table's rows. */
+/** The recipes of the request that read some of this table's rows. */
 struct evd_recipes evd_sheet_sent_recipes(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet);
 
 /** Take the header above the recipes' rows, and give the columns their roles. */

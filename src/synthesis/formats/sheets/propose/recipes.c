@@ -173,7 +173,10 @@ static size_t distance(const struct evd_sheet_column *a, const struct evd_sheet_
     return a->index > b->index ? a->index - b->index : b->index - a->index;
 }
 
-/* Where each arm has such a column, its heading names the arm, or else it stands beside the arm's spread. */
+/*
+ * The column that says which kind of spread an arm has. If each arm has one, it is the one whose heading names the arm,
+ * or else the one nearest to the arm's spread.
+ */
 static const struct evd_sheet_column *spread_kind_of(const struct writing *writing, size_t group) {
     static const enum evd_column_role roles[] = {EVD_HOLDS_SPREAD, EVD_HOLDS_SD, EVD_HOLDS_SE, EVD_HOLDS_VARIANCE,
                                                  EVD_HOLDS_MEAN};

@@ -211,7 +211,10 @@ static bool ask_about_means(struct evd_sheet_reader *reader, const struct evd_re
     return equals(answer, "results");
 }
 
-/* They are the results if the file has nothing else. Beside other results they may describe the participants. */
+/*
+ * Finds the arms' means in columns whose headings do not say "mean". They are taken as results if the file has no
+ * others. Otherwise they may describe the participants, so a person is asked.
+ */
 static bool find_means(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet, bool has_values) {
     struct evd_sheet_column **means = EVD_NEW_ARRAY(reader->arena, struct evd_sheet_column *, sheet->column_count);
     size_t count = 0;
@@ -248,7 +251,7 @@ static bool has_digit(const struct evd_sheet_reader *reader, struct evd_text tex
     return find_any(text, "0123456789") < text.size_bytes;
 }
 
-/* Also with cells such as "0.5 points", which are not read as numbers. */
+/* Might the column hold estimates? That includes cells such as "0.5 points", which are not read as numbers. */
 static bool may_be_estimate(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                             const struct evd_sheet_column *column) {
     return column->role == EVD_HOLDS_ESTIMATE ||

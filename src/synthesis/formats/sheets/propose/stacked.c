@@ -59,7 +59,10 @@ static bool have_same_headings(const struct evd_result_sheet *sheet, struct tabl
     return is_same;
 }
 
-/* It differs from the names before it, because it is part of the questions' ids. */
+/*
+ * The name of one of a sheet's stacked tables. It must differ from all earlier names, because it is part of the
+ * questions' ids.
+ */
 static struct evd_text name_of(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                                struct table table, size_t number) {
     const struct evd_sheet_row *row = &sheet->rows[table.start];

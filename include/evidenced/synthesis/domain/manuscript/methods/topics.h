@@ -16,7 +16,10 @@ void evd_topic_write_alternatives(struct evd_written_analyses analyses, enum evd
 bool evd_topics_have_synthesis(struct evd_written_analyses analyses, enum evd_analysis_group group,
                                struct evd_builder *builder);
 
-/** Those topics. Several sentences that hold only for the same analyses have a paragraph of their own. */
+/**
+ * Writes the methods' topics on the synthesis. Several sentences that hold only for the same analyses get a paragraph
+ * of their own.
+ */
 void evd_topics_write_synthesis(struct evd_written_analyses analyses, enum evd_analysis_group group,
                                 struct evd_builder *builder);
 

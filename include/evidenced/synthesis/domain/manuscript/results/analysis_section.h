@@ -4,14 +4,14 @@
 
 #include "evidenced/synthesis/domain/manuscript/analyses.h"
 
-/** Its first sentence, which refers to the forest plot. */
+/** Writes the first sentence of an analysis's section, which refers to the forest plot. */
 void evd_analysis_write_estimate(const struct evd_written_analysis *analysis, struct evd_builder *builder);
 
-/** Its forest, funnel or bubble plot, if it has that. */
+/** Writes the analysis's forest, funnel or bubble plot, if it has one of this kind. */
 void evd_analysis_write_plot(const struct evd_written_analysis *analysis, enum evd_figure_kind kind,
                              struct evd_builder *builder);
 
-/** Its whole section. That of an analysis that is not main belongs to the supplement. */
+/** Writes an analysis's whole section. Unless the analysis is a main one, the section belongs to the supplement. */
 void evd_analysis_write_section(const struct evd_written_analyses *analyses, size_t at, struct evd_builder *builder);
 
 #endif

@@ -22,7 +22,7 @@ void evd_result_write_spread(const struct evd_meta_report *report, struct evd_bu
 /** What the estimate leaves out, and its cautions. */
 void evd_result_write_remarks(const struct evd_meta_report *report, struct evd_buffer *out);
 
-/** That all results are for one subgroup, if they are. */
+/** Writes that all results are for one subgroup, if they are. */
 void evd_result_write_limitation(const struct evd_meta_report *report, struct evd_buffer *out);
 
 #endif

@@ -12,7 +12,7 @@ enum { EVD_MANUSCRIPT_NOT_POOLED_ROWS = 2000, EVD_MANUSCRIPT_NOT_POOLED_BYTES = 
 void evd_not_pooled_write_section(const struct evd_results_not_pooled *list, bool has_analyses,
                                   struct evd_builder *builder);
 
-/** For an analysis's paragraph: that the table has more on its outcome. Nothing if it has not. */
+/** Adds to an analysis's paragraph that the table has more results on its outcome, if it has. */
 void evd_not_pooled_write_reference(struct evd_studies_not_pooled studies, struct evd_builder *builder);
 
 #endif

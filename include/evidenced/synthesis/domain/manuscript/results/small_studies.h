@@ -6,7 +6,7 @@
 #include "evidenced/synthesis/domain/manuscript/meta_report.h"
 #include "evidenced/synthesis/domain/manuscript/sentences.h"
 
-/** Only a measure with a value that means no effect has them. */
+/** Does the funnel plot have contours of significance? Only if the measure has a value that means no effect. */
 bool evd_funnel_has_contours(const struct evd_meta_result *result);
 
 /** A sentence for each of Begg's test, and trim and fill, if it was chosen. May be empty. */

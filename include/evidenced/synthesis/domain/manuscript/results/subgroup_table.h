@@ -7,13 +7,16 @@
 /** The table that has the analysis's subgroups. Constant, or in the builder's arena. */
 const char *evd_subgroup_table_id(const struct evd_written_analysis *analysis, struct evd_builder *builder);
 
-/** That of a main analysis without a total, whose subgroups are its result. Nothing for any other. */
+/**
+ * Writes the table of subgroups of a main analysis without a total, whose subgroups are its result. Writes nothing for
+ * any other analysis.
+ */
 void evd_subgroup_table_write_own(struct evd_written_analyses analyses, size_t at, struct evd_builder *builder);
 
-/** That of the subgroup analyses, after a paragraph on their tests. A long one belongs to the supplement. */
+/** Writes a paragraph on the subgroup analyses' tests, and then their table. A long table belongs to the supplement. */
 void evd_subgroup_table_write_further(struct evd_written_analyses analyses, struct evd_builder *builder);
 
-/** That of all others, for the supplement. */
+/** Writes the supplement's table of subgroups, for the analyses that the two functions above do not cover. */
 void evd_subgroup_table_write_rest(struct evd_written_analyses analyses, struct evd_builder *builder);
 
 #endif
