@@ -218,7 +218,7 @@ test('an update counts the new searches and carries the previous studies, and as
       .id;
   const step = (request: object) => body(admin.post(`${path}/prisma/steps`, request));
   const freeze = async (query = '') =>
-    `previous=${(await body(admin.post(`${path}/prisma/reports?${query}`, { name: 'Published' }))).id}`;
+    `previous=${(await body(admin.post(`${path}/prisma/reports?${query}`, { name: query ? 'Update' : 'Published' }))).id}`;
   await search(1, 2, 3, 4, 4);
   await flows.expect({ database_results: 5 });
   const screening = await Screening.add(review, {

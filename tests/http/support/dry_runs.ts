@@ -70,6 +70,10 @@ const REQUESTS: Record<string, Requests> = {
   ],
   // It reads only uploaded files and final answers, and these histories have no script.
   previewRun: () => [{ path: `/syntheses/${secret.secret}/run-preview`, body: { files: [] } }],
+  // Nobody here administers the server.
+  loadProject: ({ review }) => [
+    { path: `/v1/operator/projects/${review.project}/dump-blocks?dryRun=true`, file: 'EVDDUMP' },
+  ],
   previewJoin: () => [{ path: '/join/preview', body: secret }],
   previewInvitation: () => [{ path: '/sign-up/preview', body: secret }],
   previewSignInLink: () => [{ path: '/v1/sign-in/preview', body: secret }],
