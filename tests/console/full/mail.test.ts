@@ -24,7 +24,8 @@ test('a colleague is invited by mail, confirms his address and recovers his acco
   await visit(ada, 'Team');
   const team = ada.url();
   await ada.getByLabel('Their email address').fill('ben@example.org');
-  await click(ada, 'Email the invitation');
+  await sees(ada, 'Email the invitation');
+  await ada.keyboard.press('Enter');
   await sees(ada, 'The server will try to email it to ben@example.org');
   await sees(card(ada, 'Invitations'), 'For ben@example.org');
   await audit(ada, 'mail-invitation');

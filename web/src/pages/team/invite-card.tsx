@@ -10,7 +10,7 @@ import { useTeamSizes } from '../../components/members/use-team-sizes';
 import { whatRolesSee } from '../../rules/blinding';
 import { ROLES } from '../../rules/roles';
 import { rolesToInvite } from '../../rules/team-size';
-import { Button, Field } from '../../ui/controls';
+import { Field, Form } from '../../ui/controls';
 import { Card, Loaded } from '../../ui/layout';
 import { InviteePicker, NEWCOMER } from './invitee-picker';
 import { RolePicker } from './role-picker';
@@ -80,21 +80,20 @@ export function InviteCard() {
                 </small>
               ))}
               {sight && <small>{sight}</small>}
-              {canMail && (
-                <Field label="Their email address" hint="Optional. Without one, you send the link yourself.">
-                  <input
-                    type="email"
-                    autocomplete="off"
-                    value={typed}
-                    onInput={(event) => setTyped(event.currentTarget.value)}
-                  />
-                </Field>
+              {roles.length > 0 && (
+                <Form submit={address ? 'Email the invitation' : 'Create a link'} onSubmit={invite}>
+                  {canMail && (
+                    <Field label="Their email address" hint="Optional. Without one, you send the link yourself.">
+                      <input
+                        type="email"
+                        autocomplete="off"
+                        value={typed}
+                        onInput={(event) => setTyped(event.currentTarget.value)}
+                      />
+                    </Field>
+                  )}
+                </Form>
               )}
-              <div class="row">
-                <Button kind="primary" disabled={roles.length === 0} onClick={invite}>
-                  {address ? 'Email the invitation' : 'Create a link'}
-                </Button>
-              </div>
             </>
           )
         }
