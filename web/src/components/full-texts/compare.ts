@@ -41,7 +41,8 @@ export async function findDoubt(api: ProjectApi, study: Schemas['StudyView'], cl
 }
 
 export function doubtText({ isMentioned, other, otherDoi }: Doubt): string {
-  if (otherDoi) return `Its DOI is ${otherDoi}, so it may be a correction, a letter or a protocol about this study.`;
+  if (otherDoi)
+    return `Its DOI is ${otherDoi}, so it may be a correction, a letter, a protocol or a paper that cites this study.`;
   const missing = isMentioned
     ? 'It only mentions this study.'
     : 'Its first pages have neither this title nor this DOI.';

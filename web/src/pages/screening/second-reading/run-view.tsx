@@ -21,7 +21,7 @@ export function RunView({ run, reader, onRead, children }: Props) {
   const read = value ? readCount(value) : 0;
   const records = count(value ? triedCount(value) + value.unread : 0, 'abstract');
   const title = isReading ? 'The model is reading' : `The model has read ${read.toLocaleString('en')} of ${records}`;
-  const isPaused = !isReading && value && value.unread > 0 && !value.outdated;
+  const isPaused = !isReading && !reader.isWaiting && value && value.unread > 0 && !value.outdated;
   const paused = isPaused ? ' It has paused, so that you can judge whether to go on.' : '';
   return (
     <Page

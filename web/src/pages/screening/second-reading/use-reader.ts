@@ -36,6 +36,7 @@ export function useReader() {
 
   /** Asks about an invented record, because the manuscript would report a run that a typing error began. */
   async function connect(endpoint: Endpoint, instructions: Instructions, hasBegun = true): Promise<Instructions> {
+    setError(undefined);
     if (!/^[ -~]*$/.test(endpoint.key)) throw new Error('This key has characters that no key has. Copy it again.');
     const accepted = await testConnection(askingOf(endpoint, instructions), hasBegun);
     endpoints.set(me + endpoint.origin, accepted.endpoint);
