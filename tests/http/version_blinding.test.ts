@@ -124,7 +124,7 @@ test('in a stage without a form, a version is hidden once its agreement counts h
   const ada = await review.member('admin');
   for (const status of [200, 409]) {
     await body(screening.decide(await review.member('reviewer'), review.studies[0]!, 'include'));
-    const { id } = await body(admin.post(`${path}/versions`, { name: 'Draft' }));
+    const { id } = await body(admin.post(`${path}/versions`, { name: `Draft ${status}` }));
     assert.equal((await ada.get(`${path}/versions/${id}/manuscript.md`)).status, status);
   }
 });

@@ -168,6 +168,7 @@ static const struct {
     {163, EVD_IN_FILE_CONTENT, {"usageChange"}},
     {171, EVD_IN_STUDY, {"canonicalSummary.profiles.outcome.finalResult", "addedAt"}},
     {170, EVD_IN_OPERATION, {"kind", "requestedAt"}},
+    {199, EVD_IN_ACCOUNT, {"serverAdministrator"}},
     {12, EVD_IN_OPEN_OPERATION, {"operationId"}},
     {13, EVD_IN_STUDY_IDENTITY, {"studyId"}},
     {14, EVD_IN_FORM_SESSION_VERSION, {"studyId", "authorId", "stamp"}},

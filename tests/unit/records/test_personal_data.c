@@ -9,10 +9,16 @@
 #define USER                                                                                                           \
     "(author|reviewer|investigator|caller|owner|assignee|recipient|reconciler|adjudicator|person|user|member|actor)"
 
+/* An invitee is no user yet. Her address goes when the invitation is used or revoked. */
+static bool is_of_invitee(const struct evd_type *type, const struct evd_field *field) {
+    return type == &evd_type_invitation && strcmp(field->key, "address") == 0;
+}
+
 /* The key of the first text field, at any depth, that matches the pattern (or, with `matching` false, does not). */
 static const char *search(const struct evd_type *type, const regex_t *pattern,
                           bool matching) { // NOLINT(misc-no-recursion)
     for (const struct evd_field *field = type->fields; field < type->fields + type->field_count; field++) {
+        if (is_of_invitee(type, field)) continue;
         bool is_text = field->kind == EVD_KIND_STRING || field->kind == EVD_KIND_STRINGS;
         if (is_text && (regexec(pattern, field->key, 0, NULL, 0) == 0) == matching) return field->key;
         const char *found = field->of == NULL ? NULL : search(field->of, pattern, matching);
