@@ -206,7 +206,8 @@ struct evd_table_refusal evd_encoding_refusal(struct evd_text content, const cha
     sampling->content = content;
     find_excerpts(sampling, bad_at, eviction);
     for (size_t i = 0; i < ENCODINGS; i++)
-        sampling->can_read[i] = strcasecmp(usual[i].name, encoding) != 0 && read_excerpts(sampling, i, arena);
+        sampling->can_read[i] = !evd_text_equal_ignoring_case(evd_text_from(usual[i].name), evd_text_from(encoding)) &&
+                                read_excerpts(sampling, i, arena);
     select_excerpts(sampling, &has_utf8);
     for (size_t i = 0; i < ENCODINGS; i++)
         if (sampling->can_read[i]) samples[sample_count++] = sample_of(sampling, i, arena);

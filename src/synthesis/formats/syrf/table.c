@@ -60,7 +60,7 @@ bool evd_syrf_detect(const struct evd_review_file *file, struct evd_arena *arena
     const struct evd_table *table =
         open_table(evd_source_open(file->content, file->encoding, (struct evd_page_eviction){0}, scratch));
     const bool is_export = table != NULL && is_nearly_complete(&table->header);
-    evd_arena_done(scratch);
+    evd_arena_reset(scratch);
     return is_export;
 }
 
