@@ -77,14 +77,14 @@ test('dat.curtis1998 is 102 experiments of 29 studies, which can be pooled in th
       ),
     ],
   );
-  const expected = R(
+  const aggregated = R(
     'd <- escalc("SMD", m1i = m1i, sd1i = sd1i, n1i = n1i, m2i = m2i, sd2i = sd2i, n2i = n2i, data = dat.curtis1998); ' +
       'cat(sprintf("%.4f", rma(yi, vi, data = aggregate(d, cluster = paper, struct = "ID"))$b))',
   );
   const id = await confirm(review, { measure: 'SMD' }),
     stored = await resultOf(review, id),
     path = `${review.path}/analyses/${id}`;
-  assert.deepEqual([stored.rows.length, Number(stored.pooled!.estimate).toFixed(4)], [29, expected]);
+  assert.deepEqual([stored.rows.length, Number(stored.pooled!.estimate).toFixed(4)], [29, aggregated]);
   await review.admin.post(path, {
     baseVersion: 1,
     definition: { ...stored.analysis.definition, experimentsApart: true },

@@ -4,11 +4,13 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import Provider from 'oidc-provider';
+import { createMemoryAdapter } from 'oidc-provider/lib/adapters/memory_adapter.js';
 
 const LOGOUT_BUTTON = '<button form="op.logoutForm" name="logout" value="yes">Yes, sign out</button>';
 
 export class TestProvider {
   readonly #server = createServer((request, response) => this.#handle(request, response));
+  readonly #adapter = createMemoryAdapter();
   #provider: any;
   #key: object = {};
   #redirect = 'http://127.0.0.1/app/';
@@ -26,7 +28,7 @@ export class TestProvider {
     this.#configure();
   }
 
-  /** Withdraws the old key at once. Sessions and refresh tokens survive, because the library stores them per process. */
+  /** Withdraws the old key at once. Sessions and refresh tokens survive, in the adapter. */
   rotateKey(): void {
     this.#key = {
       ...generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' }),
@@ -42,6 +44,7 @@ export class TestProvider {
 
   #configure(): void {
     this.#provider = new Provider(this.issuer, {
+      adapter: this.#adapter,
       jwks: { keys: [this.#key] },
       cookies: { keys: ['test'] },
       clients: [

@@ -263,7 +263,9 @@ story(
     assert.deepEqual((await get(`/forms/${stage.formId}`)).capacity, { target: 2, cap: 4 });
     await audit(page, 'stage-cap');
 
-    // The list lacks the version that the import saved.
+    // The list lacks the version that the import saved, and its name is free.
+    const renaming = { name: 'Hidden', baseName: (await get(`/versions/${versionId}`)).name };
+    assert.equal((await lead.post(`/v1/projects/${id}/versions/${versionId}/name`, renaming)).status, 200);
     await page.evaluate((hidden) => {
       const send = window.fetch;
       window.fetch = async (url, options) => {
