@@ -36,6 +36,7 @@ export function CandidateCell({ difference, view, settling, isCurrent, candidate
       class={`candidate ${isTaken ? 'taken' : ''}`}
       aria-pressed={kind === 'pairing' ? undefined : isTaken}
       aria-keyshortcuts={hasKey ? String(column + 1) : undefined}
+      aria-disabled={action.busy || undefined}
       onClick={() => !action.busy && settling.settle(difference, candidate)}
     >
       {who}
