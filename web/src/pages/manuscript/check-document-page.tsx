@@ -124,9 +124,9 @@ export function CheckDocumentPage() {
         </div>
         <ErrorNote error={action.error} />
         <p class="muted">
-          Not checked: words such as “halved”, text boxes, pictures from elsewhere, and rows or figures that the
-          manuscript no longer has. In sentences that you have rewritten, the review’s total of participants and counts
-          that describe studies are not checked either, and a number without its interval or its label can be missed.
+          Not checked: words such as “halved”, text boxes, pictures from elsewhere, and rows that the manuscript no
+          longer has. In sentences that you have rewritten, the review’s total of participants and counts that describe
+          studies are not checked either, and a number without its interval or its label can be missed.
         </p>
       </Card>
       {outcome?.withheld && <Note tone="warn">{outcome.withheld}</Note>}

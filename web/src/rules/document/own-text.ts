@@ -15,7 +15,7 @@ export type Printed = {
   uploaded?: string;
 };
 
-/** `now` is today's sentence. It is empty for a picture, and undefined if the manuscript has lost the sentence. */
+/** `now` is today's sentence. It is empty for a picture, and undefined if the manuscript has lost either. */
 export type Reprint = { name: string; now?: string };
 /** `numbers` are those of her sentence that have changed. A picture may have none. */
 export type OwnPassage = { sentence: Span; numbers: Span[]; reprints: Reprint[] };
@@ -125,8 +125,9 @@ export function ownTextReader(before: Printed[], after: Printed[]): OwnTextReade
   function picturePassages(typed: string, next: string, alike: Printed[]): OwnPassage[] {
     const [printed] = alike.length === 1 ? alike : alike.filter(({ name }) => next.endsWith(name));
     const now = printed && drawings.get(printed.texts[0]!.slot);
-    if (!now || drawingOf(now) === drawingOf(printed)) return [];
-    return [{ sentence: { start: 0, end: typed.length }, numbers: [], reprints: [{ name: printed.name, now: '' }] }];
+    if (!printed || (now && drawingOf(now) === drawingOf(printed))) return [];
+    const reprints = [{ name: printed.name, now: now && '' }];
+    return [{ sentence: { start: 0, end: typed.length }, numbers: [], reprints }];
   }
 
   function textPassages(hers: Sentence[], { printed, sentences }: Own): OwnPassage[] {

@@ -47,7 +47,10 @@ function presentOf(now: string, formats: string[]): string {
 }
 
 function ownLines({ state, subjects }: Mark): string[] {
-  if (state === 'redrawn') return ['It has changed. Ignore this if you have already replaced it.'];
+  if (state === 'redrawn')
+    return subjects.every(({ now }) => now === 'none')
+      ? ['The manuscript no longer has it, so you may have to delete it.']
+      : ['It has changed. Ignore this if you have already replaced it.'];
   const presents = [...new Set(subjects.map(({ now }) => now))].slice(0, MOST_NAMES);
   return presents.map((now) =>
     now === 'none' ? 'The manuscript no longer says this.' : `The manuscript now has “${now.replace(/\.$/, '')}”.`,
