@@ -216,8 +216,8 @@ export const card = (page: Page, name: string) =>
 export const problem = (page: Page, text: string | RegExp) => page.locator('.problem', { hasText: text });
 export const question = (page: Page, name: string) => page.getByRole('group', { name, exact: true });
 export const textbox = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true });
-export const attach = (page: Page, name: string, text: string) =>
-  page
+export const attach = (scope: Scope, name: string, text: string) =>
+  scope
     .locator('input[type=file]')
     .setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(text) });
 

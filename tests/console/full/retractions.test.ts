@@ -7,7 +7,7 @@ import { Daemon } from '../../http/support/daemon.js';
 import { ctl } from '../../http/support/integrity.js';
 import { loadRetractions, retractionFile } from '../../http/support/retractions.js';
 import { Published } from '../../http/support/versions.js';
-import { attach, audit, click, faults, launch, MARKUP, newProfile, sees, skip } from '../browser.js';
+import { attach, audit, card, click, faults, launch, MARKUP, newProfile, sees, skip } from '../browser.js';
 
 test('a server administrator loads the list, and a lead sees what it changes', { skip }, async (t) => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' }),
@@ -29,10 +29,11 @@ test('a server administrator loads the list, and a lead sees what it changes', {
   await click(ada, 'Sign in');
   await click(ada, 'Server');
   await sees(ada, 'No list is loaded');
-  await attach(ada, 'cut.csv', file.slice(0, -9));
+  const list = card(ada, 'Retractions');
+  await attach(list, 'cut.csv', file.slice(0, -9));
   await click(ada, 'Load the list');
   await sees(ada, 'The file ends in the middle of row 3');
-  await attach(ada, 'retraction_watch.csv', file);
+  await attach(list, 'retraction_watch.csv', file);
   await click(ada, 'Load the list');
   await sees(ada, 'Loaded: 1 new notice, 0 changed.');
   await sees(ada, 'The list has 2 notices');
