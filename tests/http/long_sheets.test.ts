@@ -85,6 +85,22 @@ test('the first result is the first that has its control', async () => {
   assert.equal(Number(first.rows.find(({ label }) => label === 'Moe 2019')!.estimate).toFixed(1), '0.3');
 });
 
+test('a description that mostly agrees does not undo the pairs of one that always does', async () => {
+  const rows = ['Lund 2020', 'Moe 2019', 'Berg 2021'].flatMap((study, at) => [
+    `${study},morning,ward,Training,1${at},2,20`,
+    `${study},evening,${at === 0 ? 'clinic' : 'home'},Training,2${at},2,20`,
+    `${study},evening,home,Control,18,2,20`,
+    `${study},morning,ward,Control,9,2,20`,
+  ]);
+  const file = ['Study,Task,Place,Arm,Mean,SD,N', ...rows, ''].join('\n');
+  const { first } = await describedImport(daemon, file, {
+    ...DESCRIBED,
+    'column:3': 'characteristic',
+    repeats: 'effects',
+  });
+  assert.deepEqual(first.rows.map(({ estimate }) => Number(estimate)).sort(), [1, 2, 2, 3, 3, 4]);
+});
+
 test('a number that two arms share by chance pairs nothing', async () => {
   const ages = [30, 31, 32, 33, 40, 41, 42, 40, 50, 51, 52, 53, 54, 55];
   const file = TASKS.replace('Task', 'Age').replace(/memory|attention/g, () => String(ages.shift()));

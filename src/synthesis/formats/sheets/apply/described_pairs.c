@@ -8,7 +8,9 @@
  *
  * A column has a say in a group of rows if it is filled in all of them, and some arm's rows differ in it. It pairs rows
  * if, over all such groups, at least two rows in three share their value with another arm. A dose or a mean age does
- * not. Pair 1 is the first of those with the most arms, because it is the one that "take the first" keeps.
+ * not. A column with few values can reach that share by chance, so one that is not the best only splits the groups in
+ * which the best leave an arm two rows of one pair. Pair 1 is the first of those with the most arms, because it is the
+ * one that "take the first" keeps.
  */
 #include "evidenced/base/array.h"
 #include "evidenced/base/ascii.h"
@@ -75,8 +77,10 @@ static size_t count_shared(const struct search *search, size_t from, size_t end)
     return differs ? shared : EVD_IMPORTED_NONE;
 }
 
-static void try_column(struct search *search, const struct evd_sheet_column *column) {
+/* The share of rows that the column pairs. Leaves its cells sorted, and `is_paired` set. */
+static double try_column(const struct search *search, const struct evd_sheet_column *column) {
     const struct cell *cells = search->cells;
+    if (column->role != EVD_HOLDS_CHARACTERISTIC) return 0;
     size_t all = 0, all_shared = 0;
     sort_cells(search, column);
     for (size_t from = 0, end = 0; from < search->count; from = end) {
@@ -88,14 +92,34 @@ static void try_column(struct search *search, const struct evd_sheet_column *col
         all += end - from;
         all_shared += shared;
     }
-    for (size_t i = 0; i < search->count && 3 * all_shared >= 2 * all; i++) {
-        if (!search->is_paired[cells[i].group]) continue;
+    return all > 0 && 3 * all_shared >= 2 * all ? (double)all_shared / (double)all : 0;
+}
+
+/* `is_open`: by group, or NULL for all. */
+static void pair_by(struct search *search, const struct evd_sheet_column *column, const bool *is_open) {
+    const struct cell *cells = search->cells;
+    (void)try_column(search, column);
+    for (size_t i = 0; i < search->count; i++) {
+        if (!search->is_paired[cells[i].group] || (is_open != NULL && !is_open[cells[i].group])) continue;
         const size_t numbers[] = {search->keys[cells[i].row], column->index, cells[i].run};
         size_t *key =
             evd_sheet_numbered_position(search->reader, &search->made, numbers, EVD_COUNT_OF(numbers), NULL, 0);
         if (*key == EVD_IMPORTED_NONE) *key = ++search->key_count;
         search->keys[cells[i].row] = *key;
     }
+}
+
+/* By group: does an arm have two rows with one key? */
+static const bool *find_open_groups(const struct search *search) {
+    bool *is_open = EVD_NEW_ARRAY(search->reader->arena, bool, search->count);
+    struct evd_sheet_names seen = {};
+    for (size_t i = 0; i < search->count; i++) {
+        const size_t numbers[] = {search->keys[i], search->rows[i].group, search->rows[i].arm};
+        size_t *first = evd_sheet_numbered_position(search->reader, &seen, numbers, EVD_COUNT_OF(numbers), NULL, 0);
+        is_open[search->rows[i].group] |= *first != EVD_IMPORTED_NONE;
+        *first = i;
+    }
+    return is_open;
 }
 
 /* By key: how many arms have a row with it. */
@@ -137,7 +161,15 @@ const size_t *evd_sheet_find_pairs(struct evd_sheet_reader *reader, const struct
                             .latest_run = EVD_NEW_ARRAY(reader->arena, size_t, count),
                             .is_paired = EVD_NEW_ARRAY(reader->arena, bool, count),
                             .keys = EVD_NEW_ARRAY(reader->arena, size_t, count)};
-    for (size_t i = 0; i < sheet->column_count && count > 0; i++)
-        if (sheet->columns[i].role == EVD_HOLDS_CHARACTERISTIC) try_column(&search, &sheet->columns[i]);
+    double *shares = EVD_NEW_ARRAY(reader->arena, double, sheet->column_count), best = 0;
+    for (size_t i = 0; i < sheet->column_count && count > 0; i++) {
+        shares[i] = try_column(&search, &sheet->columns[i]);
+        if (shares[i] > best) best = shares[i];
+    }
+    for (size_t i = 0; i < sheet->column_count; i++)
+        if (shares[i] > 0 && shares[i] >= best) pair_by(&search, &sheet->columns[i], NULL);
+    const bool *is_open = best > 0 ? find_open_groups(&search) : NULL;
+    for (size_t i = 0; i < sheet->column_count; i++)
+        if (shares[i] > 0 && shares[i] < best) pair_by(&search, &sheet->columns[i], is_open);
     return number_pairs(&search, sheet);
 }
