@@ -1,7 +1,9 @@
 // Data change at random. The old Word files must get a comment exactly where they differ from the new ones.
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
+import { ownTextReader, type Printed } from '../../../web/src/rules/document/own-text.js';
 import { chooseMethods, confirm, pooled } from '../../http/support/analyses.js';
 import type { Schemas } from '../../http/support/caller.js';
 import { judgement, rateAll, stateKind } from '../../http/support/grade.js';
@@ -52,7 +54,11 @@ function blocksOf(word: Buffer) {
     .match(/<w:tr>.*?<\/w:tr>|<w:p>.*?<\/w:p>/gs)!
     .map((xml) => {
       const pieces = [...xml.matchAll(/<w:t(?: [^>]*)?>([^<]*)|descr="([^"]*)|<\/w:p>|<w:br/g)];
-      const text = pieces.map(([, run, alt]) => run ?? alt ?? '\n').join('');
+      // Our file escapes an apostrophe, and the commented copy does not.
+      const text = pieces
+        .map(([, run, alt]) => run ?? alt ?? '\n')
+        .join('')
+        .replace(/&apos;|&#39;|&#x27;/g, "'");
       const id = /r:embed="([^"]*)/.exec(xml)?.[1];
       const image = id && new RegExp(`Id="${id}"[^>]*Target="([^"]*)`).exec(targets)![1];
       return {
@@ -105,6 +111,12 @@ function assertListed(word: Buffer, { results }: Schemas['ReviewValues']) {
   );
   assert.deepEqual(unlisted, []);
 }
+
+test('a figure that the manuscript has lost is found, and one that it keeps is not', () => {
+  const figure: Printed = { name: 'Pain', texts: [{ slot: 'pain page 0', text: 'Forest plot' }], drawn: '0.52' };
+  const reprints = (after: Printed[]) => ownTextReader([figure], after)('Forest plot').flatMap((each) => each.reprints);
+  assert.deepEqual([reprints([]), reprints([figure])], [[{ name: 'Pain', now: undefined }], []]);
+});
 
 for (const seed of (process.env['DOCUMENT_SEEDS'] ?? '1 2').split(' ').map(Number))
   story(`every changed number of our Word files gets a comment, and nothing else does (seed ${seed})`, async () => {
