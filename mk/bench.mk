@@ -27,7 +27,7 @@ BENCH_SUITES = bench-commands \
     $(if $(call bench-selects,report-again report-after-vote report-after-correction $(addprefix trips-,idle save vote next checks paper)),bench-trips) \
     $(if $(call bench-selects,idle-projects),bench-idle) \
     $(if $(call bench-selects,searchable-shared query verify),bench-search) \
-    $(if $(call bench-selects,peer-save-many peer-save-one peer-save-mongodb release-complete $(BESIDE_0.5.0)),bench-peers) \
+    $(if $(call bench-selects,$(addprefix peer-save-,many one mongodb mongodb-plain mongodb-one) release-complete $(BESIDE_0.5.0)),bench-peers) \
     $(if $(call bench-selects,vote-requests),bench-screening) \
     $(if $(call bench-selects,console-start),bench-start) \
     $(call bench-selects,slow-store crowded-project)
@@ -128,7 +128,7 @@ check-load-scripts: LOAD_QUESTIONS = 20
 check-load-scripts load: $(PROGRAMS) $(BUILD)/load/k6
 	@PATH="$(abspath $(O)):$(abspath $(BUILD))/load:$$PATH" tests/load/run-scripts $(BUILD)/load $(LOAD_SECONDS) $(LOAD_QUESTIONS)
 
-# Comparisons with PostgreSQL, a Node service and the previous release. tests/load/README.md has the method.
+# Comparisons with PostgreSQL, Node services on it and on MongoDB, and earlier releases. tests/load/README.md has the method.
 
 PEERS          = $(BUILD)/peers
 PEERS_RELEASES = $(if $(call bench-selects,release-complete),0.2.0) $(if $(call bench-selects,$(BESIDE_0.5.0)),0.5.0)
