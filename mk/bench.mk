@@ -74,9 +74,9 @@ bench-idle: reports-bench-programs $(if $(filter mongodb,$(STORE)),mongodb-tool)
 	@EVIDENCED_BIN=$(abspath $(O)) $(bench-on-$(STORE)) \
 	    $(NODE) $(REPORTS_BENCH)/idle.js $(BUILD)/bench $(IDLE_SECONDS) $(IDLE_PROJECTS)
 
-# review-dump: write a generated review to build/bench/review.evdump, for profiling; REVIEW_SCALE=1
+# review-dump: store the generated review with every feature in use in build/bench/reviews/, for profiling; REVIEW_SCALE=1
 review-dump: reports-bench-programs
-	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) $(REPORTS_BENCH)/generate.js $(BUILD)/bench/review.evdump $(REVIEW_SCALE)
+	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) $(REPORTS_BENCH)/generate.js $(REVIEW_SCALE)
 
 # A soak of a million takes some ten minutes.
 SOAK_COMMANDS    ?= 1000000

@@ -25,14 +25,18 @@ export class Client {
     return this.#send('GET', path, {});
   }
 
+  async read<View>(path: string): Promise<View> {
+    return JSON.parse((await this.get(path)).toString()) as View;
+  }
+
   /** Also waits for the operation that the command starts. */
   async post<Receipt = { id: string }>(path: string, body: object): Promise<Receipt> {
     const headers = { 'Idempotency-Key': randomUUID(), 'Content-Type': 'application/json', Prefer: 'wait=30' };
     return JSON.parse((await this.#send('POST', path, headers, JSON.stringify(body))).toString()) as Receipt;
   }
 
-  async upload<Receipt>(path: string, file: string): Promise<Receipt> {
-    const headers = { 'Idempotency-Key': randomUUID(), 'Content-Type': 'application/octet-stream' };
+  async upload<Receipt = { id: string }>(path: string, file: string, type = 'application/octet-stream') {
+    const headers = { 'Idempotency-Key': randomUUID(), 'Content-Type': type, Prefer: 'wait=30' };
     return JSON.parse((await this.#send('POST', path, headers, file)).toString()) as Receipt;
   }
 

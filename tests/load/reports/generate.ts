@@ -1,10 +1,5 @@
-// generate FILE SCALE: writes the dump of a generated review, and prints its ids.
-import { Daemon } from '../../http/support/daemon.js';
-import { dump, generate } from './review.js';
+// generate SCALE: stores the review with every feature in use, and prints its files.
+import { storedReview } from './full_review.js';
 
-const [file = '', scale = '1'] = process.argv.slice(2);
-const daemon = await Daemon.start({ store: 'embedded' });
-const review = await generate(daemon, Number(scale));
-await dump(review, file);
-await daemon.done();
-console.log({ file, project: review.project, form: review.form, administrator: review.admin.id });
+const stem = await storedReview(Number(process.argv[2] ?? 1));
+console.log(`${stem}.evdump has the review, and ${stem}.json its ids`);

@@ -42,7 +42,7 @@ const WORDS = Array.from({ length: 5000 }, (_, rank) => {
   return Array.from({ length: 3 }, () => 'bcdfghklmnprstv'.charAt(below(15)) + 'aeiou'.charAt(below(5))).join('');
 });
 
-function recordOf(number: number): object {
+export function recordOf(number: number) {
   const below = seeded(number);
   const words = (count: number) => Array.from({ length: count }, () => WORDS[below(WORDS.length)]).join(' ');
   return {
@@ -150,17 +150,24 @@ async function reviewStudy(review: Review, study: string, number: number, scale:
     await reviewer.post(`${sessionPath(review, study)}/complete`, { ...bases, answers: answersOf(number) });
 }
 
-export async function generate(daemon: Daemon, scale: number): Promise<Review> {
-  const review = await createProject(daemon);
-  const queue = (await addRecords(review, 0, Math.ceil(USUAL.records * scale))).entries();
-  const work = async () => {
-    for (const [number, study] of queue) await reviewStudy(review, study, number, scale);
+/** Works on several items at a time. */
+export async function forEach<Item>(items: Item[], work: (item: Item, at: number) => Promise<unknown>): Promise<void> {
+  const queue = items.entries();
+  const drain = async () => {
+    for (const [at, item] of queue) await work(item, at);
   };
-  await Promise.all(Array.from({ length: CONNECTIONS }, work));
+  await Promise.all(Array.from({ length: CONNECTIONS }, drain));
+}
+
+/** `studies` are in the order of their numbers: the included ones, the other full texts, and the rest. */
+export async function generate(daemon: Daemon, scale: number): Promise<Review & { studies: string[] }> {
+  const review = await createProject(daemon);
+  const studies = await addRecords(review, 0, Math.ceil(USUAL.records * scale));
+  await forEach(studies, (study, number) => reviewStudy(review, study, number, scale));
   type Approval = { result: { approval: { approved: number } } };
   const { result } = await review.admin.post<Approval>(`${review.path}/forms/${review.form}/tasks/approve`, {});
   assert.equal(result.approval.approved, Math.ceil(USUAL.included * scale));
-  return review;
+  return { ...review, studies };
 }
 
 async function runProjectVerb(daemon: Daemon, ...words: string[]): Promise<void> {
@@ -170,9 +177,11 @@ async function runProjectVerb(daemon: Daemon, ...words: string[]): Promise<void>
 export const dump = (review: Review, file: string) =>
   runProjectVerb(review.admin.daemon, 'dump', '--project', review.project, '-o', file);
 
+export const loadDump = (daemon: Daemon, file: string) => runProjectVerb(daemon, 'load', file, '--keep-members');
+
 /** The same review on another daemon, from its dump. */
 export async function load(daemon: Daemon, review: Review, file: string): Promise<Review> {
-  await runProjectVerb(daemon, 'load', file, '--keep-members');
+  await loadDump(daemon, file);
   const moved = ({ id }: Client) => new Client(daemon, id);
   return { ...review, admin: moved(review.admin), reviewers: [moved(review.reviewers[0]), moved(review.reviewers[1])] };
 }
