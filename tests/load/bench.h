@@ -11,6 +11,7 @@
  *   recount    what the daemon says of it afterwards
  *   overload   the jobs of `make overload`, `crowded-project` and `slow-clients`: what others do to a reviewer's work
  *   slow_store the job of `make slow-store`
+ *   peer_saves our side of the comparisons on MongoDB in `make bench-peers`
  *   slow       clients that take their time
  *
  *   author     one reviewer: makes the bodies, keeps what the receipts say
@@ -85,6 +86,7 @@ bool bench_overload(const struct bench_setting *setting);
 bool bench_crowded_project(const struct bench_setting *setting);
 bool bench_slow_store(const struct bench_setting *setting);
 bool bench_slow_clients(const struct bench_setting *setting);
+bool bench_peer_saves(const struct bench_setting *setting);
 
 /** Say what is wrong and exit; what was begun is cleaned up. */
 _Noreturn void bench_fail(const char *format, ...) __attribute__((format(printf, 1, 2)));

@@ -22,7 +22,8 @@ static const struct job {
     bool judges; /* it says whether what is to be reached was */
 } jobs[] = {{"measure", bench_measure, false},      {"soak", bench_soak, true},
             {"overload", bench_overload, true},     {"crowded-project", bench_crowded_project, true},
-            {"slow-store", bench_slow_store, true}, {"slow-clients", bench_slow_clients, true}};
+            {"slow-store", bench_slow_store, true}, {"slow-clients", bench_slow_clients, true},
+            {"peer-saves", bench_peer_saves, true}};
 
 unsigned bench_questions = BENCH_QUESTIONS;
 
@@ -91,7 +92,7 @@ static double positive(const char *text) {
 static const struct job *job_named(const char *name) {
     for (size_t i = 0; i < sizeof jobs / sizeof *jobs; i++)
         if (name != NULL && strcmp(jobs[i].name, name) == 0) return &jobs[i];
-    bench_fail("it needs a job: measure, soak, overload, crowded-project, slow-store, slow-clients");
+    bench_fail("it needs a job: measure, soak, overload, crowded-project, slow-store, slow-clients, peer-saves");
 }
 
 static const char *take_options(int argc, char *argv[], struct bench_setting *setting) {

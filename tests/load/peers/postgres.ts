@@ -41,12 +41,12 @@ export function startPostgres(parent: string): void {
 }
 
 /** Runs `work` on a fresh copy of the seed, and checks that each Save was stored whole and once. */
-export async function withDatabase(work: () => Promise<number>): Promise<number> {
+export async function withDatabase<T>(work: () => Promise<T>): Promise<T> {
   psql('postgres', '-c', 'create database bench template seed strategy file_copy');
-  const rate = await work(),
+  const result = await work(),
     broken = psql('bench', '-f', 'check.sql');
   if (broken !== '') throw new Error(`PostgreSQL's rows do not add up:\n${broken}`);
   // Dropping it also keeps its autovacuum and checkpoints out of the next measurement.
   psql('postgres', '-c', 'drop database bench with (force)');
-  return rate;
+  return result;
 }

@@ -1,7 +1,13 @@
-// A cluster worker that serves POST /save on a free loopback port. PGHOST, PGUSER and PGDATABASE name the database.
+// A cluster worker that serves POST /save on the loopback port PEER_PORT, as the peer that PEER names.
 import Fastify from 'fastify';
-import pg from 'pg';
-import { save, type Save } from './save.js';
+import type { Save, Saver } from './save.js';
+
+const savers = {
+  postgres: async () => (await import('./postgres_save.js')).postgresSaver(),
+  'mongodb-plain': async () => (await import('./mongodb_save.js')).plainSaver(),
+  'mongodb-tuned': async () => (await import('./mongodb_save.js')).tunedSaver(),
+} satisfies Record<string, () => Promise<Saver>>;
+export type Peer = keyof typeof savers;
 
 const id = { type: 'integer', minimum: 1 };
 const object = (properties: object): object => ({
@@ -21,7 +27,26 @@ const body = object({
   answers: { type: 'array', minItems: 1, maxItems: 200, items: object({ question: id, answer }) },
 });
 
-const pool = new pg.Pool({ max: 10 });
+const save = await savers[process.env.PEER as Peer]();
+const running = new Set<Promise<object>>();
+
+async function handle(request: Save): Promise<object> {
+  const receipt = save(request);
+  running.add(receipt);
+  try {
+    return await receipt;
+  } finally {
+    running.delete(receipt);
+  }
+}
+
+// wrk leaves its last requests behind. Any message asks for this process's CPU time in µs, once they have ended.
+process.on('message', async () => {
+  while (running.size > 0) await Promise.allSettled(running);
+  const { user, system } = process.cpuUsage();
+  process.send!(user + system);
+});
+
 await Fastify()
-  .post<{ Body: Save }>('/save', { schema: { body } }, (request) => save(pool, request.body))
-  .listen({ host: '127.0.0.1', port: 0 });
+  .post<{ Body: Save }>('/save', { schema: { body } }, (request) => handle(request.body))
+  .listen({ host: '127.0.0.1', port: Number(process.env.PEER_PORT) });
