@@ -12668,7 +12668,7 @@ paths:
       summary: List the studies that lack a full text
       description: |-
         Studies without a report that have reached a stage which requires an inclusion or has a form; all studies without a report
-        while there is no such stage. Those marked `notRetrieved` are listed too. A page may be short or empty and still have a `next`.
+        while there is no such stage. Those marked `notRetrieved` are listed too. They are in the order in which they were added.
 
         A study that was excluded at full text is left out, except for reviewers from whom that outcome is hidden.
 

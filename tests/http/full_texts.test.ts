@@ -191,6 +191,38 @@ test('the missing full texts follow votes and retrieval, and a report returns a 
   await verified(review);
 });
 
+test('each page of the missing full texts is full, however many studies lie between them', async () => {
+  const review = await Review.create(daemon);
+  await review.addForm();
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  const reviewer = await review.member('reviewer');
+  const titled = (from: number, count: number) => Array.from({ length: count }, (_, i) => ({ title: `T${from + i}` }));
+  const pagesOf = async (query: string) => {
+    const pages: string[][] = [];
+    for (let cursor: string | null = ''; cursor !== null;) {
+      const { items, next }: Schemas['MissingFullTextPage'] = await read(
+        review,
+        `missing-full-texts?${query}${cursor}`,
+      );
+      pages.push(items.map(({ id }) => id));
+      cursor = next && `&cursor=${next}`;
+    }
+    return pages;
+  };
+  for (let from = 0; from < 1200; from += 100) await review.addStudies(titled(from, 100));
+  const all = await pagesOf('limit=500');
+  assert.deepEqual([all.map((page) => page.length), new Set(all.flat())], [[500, 500, 200], new Set(review.studies)]);
+  assert.equal((await review.admin.get(`${review.path}/missing-full-texts.ris`)).text.match(/^TI /gm)!.length, 1200);
+
+  const included = [0, 600, 1199].map((at) => all.flat()[at]!);
+  const settings = { baseVersion: 1, requiresInclude: screening.profile };
+  await operate(review, `stages/${review.stage}/settings`, settings);
+  assert.deepEqual(await pagesOf('limit=2'), [[]]);
+  for (const study of included) await body(screening.decide(reviewer, study, 'include'));
+  assert.deepEqual(await pagesOf('limit=2'), [included.slice(0, 2), included.slice(2)]);
+  assert.deepEqual(await pagesOf('limit=3'), [included]);
+});
+
 test('a study that is excluded at full text is not missing for those who may see that', async () => {
   const chain = await Chain.ready(daemon, 1),
     { review, ada, ben } = chain,

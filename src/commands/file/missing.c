@@ -1,25 +1,36 @@
 /* The studies that need a full text and have no report: as a list, and as RIS for a reference manager. */
 #include "commands/support.h"
+#include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/studies/file.h"
 #include "evidenced/formats/references/reference_write.h"
 #include "evidenced/workflow/study_update.h"
 
-static const struct evd_parameter stage_parameter = {.name = "stage", .kind = EVD_PARAMETER_UUID};
-static const struct evd_list_view by_random_key = {.index = EVD_INDEX_studies,
-                                                   .answer = &evd_type_missing_full_text_page};
+#include <assert.h>
 
-struct missing {
-    struct evd_page_scan page;
-    bool is_missing[EVD_LIMIT_PAGE];
-    const struct evd_citation *citations[EVD_LIMIT_PAGE]; /* for the export: a library orders by ISSN */
-    bool has_stage;
+static const struct evd_parameter stage_parameter = {.name = "stage", .kind = EVD_PARAMETER_UUID};
+/* Both indexes of candidates have this order, so a cursor outlives a change of the stages. */
+static const struct evd_page_order by_addition = {.count = 1, .kinds = {EVD_VALUE_TIME}};
+
+/* A list that needs more batches is a long read. */
+enum { BATCH_STUDIES = EVD_LIMIT_PAGE, SHORT_READ_BATCHES = 2 };
+
+struct position {
+    evd_uuid id; /* nil: before the first study */
+    int64_t added_at;
 };
 
-static const struct evd_study *study_at(const struct missing *state, size_t at) {
-    return (const struct evd_study *)state->page.records[at];
-}
+struct missing {
+    const struct evd_workflow *workflow;
+    evd_uuid stage;
+    bool has_stage, has_more;
+    struct position examined;
+    evd_uuid ids[EVD_LIMIT_PAGE + 1];
+    size_t count;
+    const struct evd_study *studies[EVD_LIMIT_PAGE];
+    const struct evd_citation *citations[EVD_LIMIT_PAGE]; /* for the export: a library orders by ISSN */
+};
 
 static bool alias_has_report(struct evd_call *call, const struct evd_study *study) {
     const struct evd_study *aliases[EVD_LIMIT_STUDY_ALIASES];
@@ -31,20 +42,66 @@ static bool alias_has_report(struct evd_call *call, const struct evd_study *stud
     return false;
 }
 
-/* A run examines a bounded number of studies, from call->page.cursor on. */
-static void missing_read(struct evd_call *call) {
+static struct missing *begin_search(struct evd_call *call) {
     struct missing *state = EVD_CALL_STATE(call, missing);
-    const struct evd_workflow *workflow = evd_workflow_read(call);
     const struct evd_argument stage = evd_call_argument(call, &stage_parameter);
-    state->has_stage = stage.count == 0 || evd_workflow_stage(workflow, stage.id) != NULL;
-    evd_list_read(call, &by_random_key, NULL, EVD_LIMIT_PAGE, &state->page);
-    for (size_t i = 0; i < state->page.count; i++) {
-        const struct evd_study *study = study_at(state, i);
-        state->is_missing[i] =
-            study->report_count == 0 &&
-            evd_study_needs_full_text(call->membership, workflow, stage.id, study, evd_call_arena(call)) &&
-            !alias_has_report(call, study);
+    struct evd_page_position start;
+    state->workflow = evd_workflow_read(call);
+    state->stage = stage.id;
+    state->has_stage = stage.count == 0 || evd_workflow_stage(state->workflow, stage.id) != NULL;
+    state->has_more = state->has_stage;
+    if (evd_page_position(call, &by_addition, &start))
+        state->examined = (struct position){.id = start.id, .added_at = start.values[0].i64};
+    return state;
+}
+
+/* Most records of a review are excluded by their abstracts, and the index of outcomes spares reading those. */
+static size_t candidates_read(struct evd_call *call, const struct missing *state,
+                              const struct evd_study *const **ret_studies) {
+    const struct evd_value included = {
+        .kind = EVD_VALUE_TEXT,
+        .text = evd_name_text(&evd_names_screening_result, evd_name_of(EVD_SCREENING_INCLUDED))};
+    const struct evd_value after = {.kind = EVD_VALUE_TIME, .i64 = state->examined.added_at};
+    struct evd_scan scan = {.index = EVD_INDEX_all_studies};
+    if (evd_full_texts_need_inclusion(state->workflow, state->stage))
+        scan = (struct evd_scan){.index = EVD_INDEX_screened_studies, .equal = &included, .equal_count = 1};
+    scan.limit = BATCH_STUDIES;
+    scan.after = evd_uuid_is_nil(state->examined.id) ? NULL : &after;
+    scan.after_id = state->examined.id;
+    size_t count;
+    evd_reader_scan(call, &scan, ret_studies, &count);
+    return count;
+}
+
+/* Adds the next batch's studies that lack a full text, until there are `most`. */
+static void examine_batch(struct evd_call *call, struct missing *state, size_t most) {
+    assert(most <= EVD_COUNT_OF(state->ids));
+    struct evd_reader_scope scope = evd_reader_scope_begin(call);
+    const struct evd_study *const *studies;
+    const size_t count = candidates_read(call, state, &studies);
+    for (size_t i = 0; i < count && state->count < most; i++) {
+        const struct evd_study *study = studies[i];
+        state->examined = (struct position){.id = study->base.id, .added_at = study->added_at};
+        if (study->report_count == 0 &&
+            evd_study_needs_full_text(call->membership, state->workflow, state->stage, study, evd_call_arena(call)) &&
+            !alias_has_report(call, study))
+            state->ids[state->count++] = study->base.id;
     }
+    state->has_more = count == BATCH_STUDIES;
+    evd_reader_scope_end(call, &scope);
+}
+
+static void found_read(struct evd_call *call, struct missing *state) {
+    assert(state->count <= EVD_COUNT_OF(state->studies));
+    for (size_t i = 0; i < state->count; i++)
+        EVD_WANT(call, STUDY, state->ids[i], &state->studies[i]);
+    evd_reader_fetch(call);
+}
+
+static struct evd_text cursor_after(struct evd_call *call, struct position position) {
+    const struct evd_record last = {.id = position.id}, *records = &last;
+    const struct evd_page_scan page = {.order = &by_addition, .records = &records, .count = 1, .more = true};
+    return evd_page_next(call, &page, &(struct evd_value){.kind = EVD_VALUE_TIME, .i64 = position.added_at});
 }
 
 static struct evd_outcome missing_refuse(struct evd_call *call) {
@@ -52,32 +109,44 @@ static struct evd_outcome missing_refuse(struct evd_call *call) {
 }
 
 static struct evd_outcome list_parse(struct evd_call *call) {
-    return evd_list_check(call, &by_random_key);
+    return evd_page_check(call, &by_addition);
+}
+
+/* Fills the page, so that its cursor names a listed study. Any other would reveal that a study was included. */
+static void list_read(struct evd_call *call) {
+    struct missing *state = begin_search(call);
+    const size_t limit = call->page.limit;
+    for (size_t batches = 0; state->has_more && state->count <= limit; batches++) {
+        if (batches == SHORT_READ_BATCHES) evd_reader_begin_long(call);
+        examine_batch(call, state, limit + 1);
+    }
+    state->has_more = state->count > limit;
+    if (state->has_more) state->count = limit;
+    found_read(call, state);
 }
 
 static void list_derive(struct evd_call *call) {
-    struct missing *state = call->state;
+    const struct missing *state = call->state;
     struct evd_missing_full_text *items =
-        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_missing_full_text, state->page.count);
-    size_t count = 0, examined = 0;
-    for (; examined < state->page.count && count < call->page.limit; examined++) {
-        const struct evd_study *study = study_at(state, examined);
-        if (!state->is_missing[examined]) continue;
-        items[count++] = (struct evd_missing_full_text){.id = study->base.id,
-                                                        .title = study->title,
-                                                        .is_retracted = evd_study_is_retracted(study),
-                                                        .authors = study->authors,
-                                                        .year = study->year,
-                                                        .journal = study->journal,
-                                                        .custom_id = study->custom_id,
-                                                        .doi = study->doi,
-                                                        .pmid = study->pmid,
-                                                        .url = study->url,
-                                                        .retrieval = study->retrieval};
+        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_missing_full_text, state->count);
+    struct position last = {0};
+    for (size_t i = 0; i < state->count; i++) {
+        const struct evd_study *study = state->studies[i];
+        last = (struct position){.id = study->base.id, .added_at = study->added_at};
+        items[i] = (struct evd_missing_full_text){.id = study->base.id,
+                                                  .title = study->title,
+                                                  .is_retracted = evd_study_is_retracted(study),
+                                                  .authors = study->authors,
+                                                  .year = study->year,
+                                                  .journal = study->journal,
+                                                  .custom_id = study->custom_id,
+                                                  .doi = study->doi,
+                                                  .pmid = study->pmid,
+                                                  .url = study->url,
+                                                  .retrieval = study->retrieval};
     }
-    state->page.more |= examined < state->page.count;
-    state->page.count = examined;
-    evd_view_page(call, by_random_key.answer, items, count, evd_list_next(call, &by_random_key, &state->page));
+    const struct evd_text next = state->has_more ? cursor_after(call, last) : (struct evd_text){0};
+    evd_view_page(call, &evd_type_missing_full_text_page, items, state->count, next);
 }
 
 const struct evd_command evd_command_list_missing_full_texts = {
@@ -85,30 +154,30 @@ const struct evd_command evd_command_list_missing_full_texts = {
     .answer = &evd_type_missing_full_text_page,
     .query = EVD_QUERY(EVD_PAGE_PARAMETERS, &stage_parameter),
     .parse = list_parse,
-    .read = missing_read,
+    .read = list_read,
     .refuse = missing_refuse,
     .derive = list_derive,
 };
 
+/* Each piece of the stream examines one batch. */
 static void export_read(struct evd_call *call) {
-    missing_read(call);
-    struct missing *state = call->state;
-    for (size_t i = 0; i < state->page.count; i++)
-        if (state->is_missing[i]) EVD_WANT(call, CITATION, study_at(state, i)->other_fields_from, &state->citations[i]);
+    struct missing *state = begin_search(call);
+    if (state->has_more) examine_batch(call, state, BATCH_STUDIES);
+    found_read(call, state);
+    for (size_t i = 0; i < state->count; i++)
+        EVD_WANT(call, CITATION, state->studies[i]->other_fields_from, &state->citations[i]);
 }
 
 static void export_derive(struct evd_call *call) {
     const struct missing *state = call->state;
     struct evd_buffer out;
     evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
-    for (size_t i = 0; i < state->page.count; i++)
-        if (state->is_missing[i])
-            evd_reference_write_ris(study_at(state, i), evd_other_fields_of(state->citations[i], false, out.arena),
-                                    EVD_TEXT(""), &out);
+    for (size_t i = 0; i < state->count; i++)
+        evd_reference_write_ris(state->studies[i], evd_other_fields_of(state->citations[i], false, out.arena),
+                                EVD_TEXT(""), &out);
     call->receipt = evd_buffer_text(&out);
-    call->stream.more = state->page.more;
-    if (state->page.more)
-        call->page.cursor = evd_text_copy(call->arena, evd_list_next(call, &by_random_key, &state->page));
+    call->stream.more = state->has_more;
+    if (state->has_more) call->page.cursor = evd_text_copy(call->arena, cursor_after(call, state->examined));
 }
 
 const struct evd_command evd_command_export_missing_full_texts = {

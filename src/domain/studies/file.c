@@ -143,6 +143,21 @@ bool evd_file_uploader_is_visible(const struct evd_membership *viewer, evd_uuid 
     return evd_outcomes_are_visible(viewer) && !evd_any_screening_blinds(viewer, study);
 }
 
+static bool reads_full_text(const struct evd_stage_rules *rules, evd_uuid stage) {
+    if (!evd_uuid_is_nil(stage)) return evd_uuid_equal(rules->stage->base.id, stage);
+    return rules->required != NULL || rules->form != NULL;
+}
+
+bool evd_full_texts_need_inclusion(const struct evd_workflow *workflow, evd_uuid stage) {
+    bool has_stage = false;
+    for (size_t i = 0; i < workflow->count; i++) {
+        if (!reads_full_text(&workflow->stages[i], stage)) continue;
+        if (workflow->stages[i].required == NULL) return false;
+        has_stage = true;
+    }
+    return has_stage;
+}
+
 bool evd_study_needs_full_text(const struct evd_membership *viewer, const struct evd_workflow *workflow, evd_uuid stage,
                                const struct evd_study *study, struct evd_arena *arena) {
     bool sees_exclusions = evd_outcomes_are_visible(viewer);
@@ -150,8 +165,7 @@ bool evd_study_needs_full_text(const struct evd_membership *viewer, const struct
     bool has_stage = false;
     for (size_t i = 0; i < workflow->count; i++) {
         const struct evd_stage_rules *rules = &workflow->stages[i];
-        bool reads_full_text = rules->required != NULL || rules->form != NULL;
-        if (evd_uuid_is_nil(stage) ? !reads_full_text : !evd_uuid_equal(rules->stage->base.id, stage)) continue;
+        if (!reads_full_text(rules, stage)) continue;
         enum evd_position position = evd_position_in_stage(workflow, rules, &facts, arena);
         bool is_excluded_here =
             sees_exclusions && evd_position_in_stage_form(workflow, rules, &facts, arena) == EVD_POSITION_EXCLUDED;

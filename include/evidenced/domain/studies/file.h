@@ -72,4 +72,7 @@ bool evd_file_uploader_is_visible(const struct evd_membership *viewer, evd_uuid 
 bool evd_study_needs_full_text(const struct evd_membership *viewer, const struct evd_workflow *workflow, evd_uuid stage,
                                const struct evd_study *study, struct evd_arena *arena);
 
+/** Does that hold only for studies that a screening has included? */
+bool evd_full_texts_need_inclusion(const struct evd_workflow *workflow, evd_uuid stage);
+
 #endif

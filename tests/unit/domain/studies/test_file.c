@@ -159,7 +159,24 @@ START_TEST(a_content_is_announced_once_an_upload_has_stored_all_of_it) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: files", the_limit_has_room_only_if_every_unattached_content_fits,
+START_TEST(full_texts_need_an_inclusion_only_if_every_stage_that_reads_them_does) {
+    static const struct evd_profile profile;
+    static const struct evd_form form;
+    static const struct evd_stage first = {.base.id = {{1}}}, second = {.base.id = {{2}}}, third = {.base.id = {{3}}};
+    struct evd_stage_rules stages[] = {
+        {.stage = &first}, {.stage = &second, .required = &profile}, {.stage = &third, .form = &form}};
+    const struct evd_workflow abstracts = {.stages = stages, .count = 1}, chain = {.stages = stages, .count = 2},
+                              open_form = {.stages = stages, .count = 3};
+    ck_assert(!evd_full_texts_need_inclusion(&abstracts, evd_uuid_nil()));
+    ck_assert(evd_full_texts_need_inclusion(&chain, evd_uuid_nil()));
+    ck_assert(!evd_full_texts_need_inclusion(&chain, first.base.id));
+    ck_assert(!evd_full_texts_need_inclusion(&open_form, evd_uuid_nil()));
+    ck_assert(evd_full_texts_need_inclusion(&open_form, second.base.id));
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: files", full_texts_need_an_inclusion_only_if_every_stage_that_reads_them_does,
+              the_limit_has_room_only_if_every_unattached_content_fits,
               a_content_is_announced_once_an_upload_has_stored_all_of_it,
               the_names_that_publishers_give_tell_a_supplement_from_the_paper,
               a_range_selects_bytes_and_an_invalid_one_the_whole_file, the_first_bytes_tell_a_pdf_from_a_web_page,
