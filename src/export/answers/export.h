@@ -17,6 +17,7 @@
 /* One session of a page. */
 struct evd_export_entry {
     evd_uuid study_id, session_id, version_id;
+    size_t head_number;            /* among the page's heads, from 1; 0 if it was reopened */
     const struct evd_study *study; /* after a merge, the primary */
     const struct evd_person *author;
     const struct evd_form_session_version *version;
@@ -41,6 +42,7 @@ struct evd_export {
     struct evd_text *cells;            /* of a row being written: one a column */
     int64_t published_seq, unread_seq; /* versions from this one down are not in the dataset yet */
     evd_uuid after_study, after_form, after_session; /* the head the walk goes on behind; nil: from the beginning */
+    size_t passed_heads;                             /* by the last run that scanned any; 0 before the first */
     struct {
         evd_uuid study, session, version;
         size_t item; /* the next */

@@ -103,10 +103,19 @@ static bool is_dormant(struct evd_call *call, struct evd_export_page *page, cons
         evd_position_for_form(page->workflow, entry->version->form, &facts, evd_call_arena(call)));
 }
 
+/*
+ * A run reads the version and study of every head that it scans, but writes only as many sessions as fit in a piece.
+ * With large sessions that is two of a hundred. So it scans twice as many heads as the last run got past.
+ */
+static size_t head_limit(const struct evd_call *call, const struct evd_export *export) {
+    const size_t wanted = 2 * export->passed_heads;
+    return wanted == 0 || wanted > call->page.limit ? call->page.limit : wanted;
+}
+
 static void scan_heads(struct evd_call *call, const struct evd_export *export, struct evd_export_page *page) {
     struct evd_value after[] = {{.kind = EVD_VALUE_UUID, .uuid = export->after_study},
                                 {.kind = EVD_VALUE_UUID, .uuid = export->after_form}};
-    struct evd_scan scan = {.index = EVD_INDEX_sessions_of_study, .limit = call->page.limit};
+    struct evd_scan scan = {.index = EVD_INDEX_sessions_of_study, .limit = head_limit(call, export)};
     if (!evd_uuid_is_nil(export->after_session)) {
         scan.after = after;
         scan.after_id = export->after_session;
@@ -121,8 +130,8 @@ static void scan_heads(struct evd_call *call, const struct evd_export *export, s
         const struct evd_form_session *head = page->heads[i];
         evd_uuid version;
         if (evd_uuid_equal(head->form, export->part->form) && version_at_cut(call, export, head, &version))
-            page->entries[page->count++] =
-                (struct evd_export_entry){.study_id = head->study, .session_id = head->base.id, .version_id = version};
+            page->entries[page->count++] = (struct evd_export_entry){
+                .study_id = head->study, .session_id = head->base.id, .version_id = version, .head_number = i + 1};
     }
 }
 
@@ -287,6 +296,7 @@ void evd_export_pass(struct evd_export *export, struct evd_export_page *page) {
     if (entry->tally != NULL) ++*entry->tally;
     export->part->withheld += entry->is_withheld;
     go_behind(export, entry->study_id, entry->version->form, entry->session_id);
+    if (entry->head_number > 0) export->passed_heads = entry->head_number;
     export->open.version = evd_uuid_nil();
     export->open.item = 0;
 }
@@ -296,5 +306,6 @@ bool evd_export_goes_on(struct evd_export *export, const struct evd_export_page 
     if (page->head_count == 0) return false;
     const struct evd_form_session *last = page->heads[page->head_count - 1];
     go_behind(export, last->study, last->form, last->base.id);
+    export->passed_heads = page->head_count;
     return !page->ends;
 }
