@@ -25,6 +25,7 @@ BENCH_QUESTIONS ?= 200
 BENCH_SUITES = bench-commands \
     $(if $(call bench-selects,checks-scale-memory paper-scale-memory manuscript-scale-memory changes-scale-memory dump-scale-memory report-after-vote report-after-correction crowd-memory project-import analysis correlated-analysis correlated-scale fit-again counts),bench-reports) \
     $(if $(call bench-selects,report-again report-after-vote report-after-correction $(addprefix trips-,idle save vote next checks paper)),bench-trips) \
+    $(if $(call bench-selects,routes)$(filter routes-%,$(subst $(comma), ,$(BENCH_ONLY))),bench-routes) \
     $(if $(call bench-selects,idle-projects),bench-idle) \
     $(if $(call bench-selects,searchable-shared query verify),bench-search) \
     $(if $(call bench-selects,$(addprefix peer-save-,many one mongodb mongodb-plain mongodb-one) release-complete $(BESIDE_0.5.0)),bench-peers) \
@@ -46,14 +47,15 @@ bench-commands: $(BENCH) $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-too
 
 # Reports and round trips. REVIEW_SCALE is the generated review's size, in usual reviews.
 
-REVIEW_SCALE ?= 1
-REPORTS_BENCH = $(BUILD)/bench/reports
+REVIEW_SCALE  ?= 1
+ROUTES_SCALES ?= 1 10
+REPORTS_BENCH  = $(BUILD)/bench/reports
 
 .PHONY: reports-bench-programs bench-reports bench-trips review-dump
 
 reports-bench-programs: $(PROGRAMS) $(NPM_PACKAGES)
 	@$(ESBUILD) --platform=node --packages=external --outdir=$(REPORTS_BENCH) tests/load/reports/bench.ts tests/load/reports/generate.ts \
-	    tests/load/reports/idle.ts
+	    tests/load/reports/idle.ts tests/load/reports/routes.ts
 
 bench-trips: mongodb-tool
 bench-trips: REPORTS_STORE = mongodb
@@ -63,6 +65,13 @@ bench-trips: REPORTS_STORE = mongodb
 bench-reports bench-trips: reports-bench-programs
 	@EVIDENCED_BIN=$(abspath $(O)) $(bench-on-$(REPORTS_STORE)) \
 	    $(NODE) $(REPORTS_BENCH)/bench.js $(BUILD)/bench $(REVIEW_SCALE) '$(BENCH_ONLY)'
+
+.PHONY: bench-routes
+
+# bench-routes: CPU time of every GET route and the common commands, at one and ten times a usual review; BENCH_ONLY=routes-getFlow STORE=mongodb
+bench-routes: reports-bench-programs $(if $(filter mongodb,$(STORE)),mongodb-tool)
+	@EVIDENCED_BIN=$(abspath $(O)) $(bench-on-$(STORE)) \
+	    $(NODE) $(REPORTS_BENCH)/routes.js $(BUILD)/bench/routes-$(STORE).json '$(ROUTES_SCALES)' '$(BENCH_ONLY)'
 
 IDLE_PROJECTS ?= 2000
 IDLE_SECONDS  ?= 60

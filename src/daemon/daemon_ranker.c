@@ -141,6 +141,7 @@ static void untrack(struct evd_training **link) {
 
 static void *run_thread(void *self) {
     struct evd_ranker *ranker = self;
+    (void)pthread_setname_np(pthread_self(), "ranker"); /* lets a profile tell training from requests */
     while (!ranker->stopping) {
         await_tick(ranker);
         for (struct evd_training **link = &ranker->trainings; *link != NULL && !ranker->stopping;) {

@@ -1,7 +1,7 @@
 // Reports and round trips on a generated review. tests/load/README.md has the method.
 // bench DIRECTORY SCALE ONLY. With EVIDENCED_TEST_STORE=mongodb it measures the rows that need MongoDB, else the others.
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { skip as lacksMetafor } from '../../analysis/r.js';
@@ -11,6 +11,7 @@ import { dataOf } from '../../http/support/integrity.js';
 import { prepareCorrections, prepareVotes } from './after_change.js';
 import { createAnalysis, timeAnalysis, type Model } from './analysis.js';
 import { createAnalyses, publishAndChange } from './changes.js';
+import { awaitIdle, cpuMs, increase, peakMib, roundTrips, type Work } from './costs.js';
 import { crowd } from './crowd.js';
 import { importCorrelatedReview } from './fit_again.js';
 import { timeProjectImport } from './project_import.js';
@@ -24,7 +25,6 @@ type Row = {
   ratio: number | null;
   target: number | null;
 };
-type Work = () => Promise<unknown>;
 type Cost = { cpuMs: number; peakMib: number };
 
 const ROUNDS = 3;
@@ -44,37 +44,8 @@ function report(name: string, value: number, unit: string, target: number | null
   if (wants(name)) rows.push({ name, value: rounded(value), unit, ...compared, target });
 }
 
-function cpuMs({ pid }: Daemon): number {
-  const threadNs = (thread: string) => parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'));
-  return readdirSync(`/proc/${pid}/task`).reduce((sum, thread) => sum + threadNs(thread), 0) / 1e6;
-}
-
-const peakMib = ({ pid }: Daemon) =>
-  Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]) / 1024;
-
-async function roundTrips(daemon: Daemon): Promise<number> {
-  const metrics = await (await fetch(`${daemon.admin}/metrics`)).text();
-  return Number(/^evidenced_store_messages_total (.+)$/m.exec(metrics)![1]);
-}
-
-async function increase(counter: () => number | Promise<number>, work: Work): Promise<number> {
-  const before = await counter();
-  await work();
-  return (await counter()) - before;
-}
-
 const tripsOf = (review: Review, work: Work) => increase(() => roundTrips(review.admin.daemon), work);
 const elapsedMs = (work: Work) => increase(() => performance.now(), work);
-
-/** Waits until indexing and compaction take less than 5 % of a core. */
-async function awaitIdle(daemon: Daemon): Promise<void> {
-  while (
-    (await increase(
-      () => cpuMs(daemon),
-      () => setTimeout(400),
-    )) > 20
-  );
-}
 
 let nextRecord = 1_000_000;
 const addMore = (review: Review, count: number) => addRecords(review, nextRecord, (nextRecord += count));

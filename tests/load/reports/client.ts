@@ -40,6 +40,12 @@ export class Client {
     return JSON.parse((await this.#send('POST', path, headers, file)).toString()) as Receipt;
   }
 
+  /** Any other request. Returns its JSON. */
+  async send<Receipt>(method: string, path: string, headers: Record<string, string>, body?: object): Promise<Receipt> {
+    const all = { ...(body && { 'Content-Type': 'application/json' }), ...headers };
+    return JSON.parse((await this.#send(method, path, all, JSON.stringify(body))).toString()) as Receipt;
+  }
+
   async #send(method: string, path: string, headers: Record<string, string>, body?: string): Promise<Buffer> {
     const options = { method, agent, headers: { ...headers, Authorization: `Bearer ${this.token}` } };
     for (let tries = 1; ; tries++) {
