@@ -111,6 +111,17 @@ check-example check-console check-console-full check-console-firefox check-caddy
 	@$(ESBUILD) --platform=node --packages=external --splitting --sourcemap '--entry-names=[name]' --outdir=$(CONSOLE_CHECK)/tests $(CONSOLE_TESTS)
 	@$(RUN_NODE) $(CONSOLE_CHECK)/tests
 
+PAGES_SCALE  ?= 10
+PAGES_ROUNDS ?= 3
+
+.PHONY: bench-pages
+
+# bench-pages: each page of a large review until it is complete, beside the list of studies; BENCH_ONLY=checks,analyses also prints their requests
+bench-pages: console $(PROGRAMS)
+	@$(ESBUILD) --platform=node --packages=external --outdir=$(BUILD)/$@ tests/console/pages_bench.ts
+	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) $(BUILD)/$@/pages_bench.js $(BUILD)/bench $(PAGES_SCALE) $(PAGES_ROUNDS) \
+	    '$(filter-out pages,$(BENCH_ONLY))'
+
 PICTURED = analyses example guided_appraisal ranking reader_page versions full/grid full/outcome_tables full/recipes
 
 # guide-pictures: take the pictures in docs/guide from the main story, with the sample studies; needs pngquant and fonts-liberation

@@ -1,0 +1,125 @@
+// The time until each page of a project is complete, after a vote, in a large review with every feature in use, beside
+// the same for the list of studies. The arguments are the directory for pages.json, the multiple of the usual size, the
+// number of rounds, and optionally the beginnings of some pages' paths, with commas. Those pages print their requests too.
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { Daemon } from '../http/support/daemon.js';
+import { awaitIdle, cpuMs } from '../load/reports/costs.js';
+import { loadFullReview, type FullReview } from '../load/reports/full_review.js';
+import { addRecords, screen } from '../load/reports/review.js';
+import { launch, newProfile } from './browser.js';
+import { visitsOf, type Visit } from './page_addresses.js';
+import { longestChain, pageLoader, type PageLoad } from './page_load.js';
+import { pdf } from './pdf_pages.js';
+
+const BASELINE = 'studies';
+const TARGET = 3;
+/** The generator uses no record number from here on. */
+const FIRST_RECORD = 1_000_000;
+const [directory = '', scale = '', roundsText = '', only = ''] = process.argv.slice(2);
+const rounds = Number(roundsText);
+
+type Sample = PageLoad & { daemonCpuMs: number; browserCpuMs: number };
+
+const median = (values: number[]) => values.toSorted((a, b) => a - b)[values.length >> 1]!;
+const isWanted = ({ route }: Visit) => route === BASELINE || only.split(',').some((start) => route.startsWith(start));
+
+/** The generator's files only begin like a PDF. */
+async function attachRealPaper({ admin, path, ids }: FullReview): Promise<void> {
+  async function send(method: string, to: string, body?: Uint8Array<ArrayBuffer>) {
+    const headers = { Authorization: `Bearer ${admin.token}`, 'Idempotency-Key': randomUUID() };
+    const response = await fetch(`${admin.daemon.api}${path}/${to}`, { method, headers, body });
+    assert.ok(response.ok, await response.text());
+  }
+  await send('POST', `studies/${ids.study}/files?name=text.pdf`, pdf('text'));
+  await send('DELETE', `files/${ids.file}`);
+}
+
+/**
+ * Returns a function that reverses a vote on a full text. A vote on an abstract would train the ranking up to a second
+ * later, at the cost of whichever page is open then.
+ */
+async function prepareVote(review: FullReview): Promise<() => Promise<void>> {
+  const [study] = await addRecords(review, FIRST_RECORD, FIRST_RECORD + 1);
+  await screen(review, review.stages.abstracts, study!, { decision: 'include' });
+  const path = `${review.path}/stages/${review.stages.fullTexts}/studies/${study}/decision`;
+  const votes = [{ decision: 'include' }, { decision: 'exclude', reason: 'design' }];
+  let baseDecision: string | undefined;
+  return async () => {
+    const request = { ...votes.reverse()[0], profileVersion: 1, baseDecision };
+    baseDecision = (await review.reviewers[0].post<{ decisionId: string }>(path, request)).decisionId;
+  };
+}
+
+function rowOf(route: string, samples: Sample[], baselineMs: number) {
+  const middle = (of: (sample: Sample) => number) => Math.round(median(samples.map(of)));
+  const value = middle(({ completeMs }) => completeMs);
+  return {
+    name: `pages ${route}`,
+    value,
+    unit: 'ms',
+    floor: Math.round(baselineMs),
+    ratio: Number((value / baselineMs).toFixed(2)),
+    target: TARGET,
+    requests: middle(({ calls }) => calls.length),
+    chain: middle(({ calls }) => longestChain(calls)),
+    daemonCpuMs: middle(({ daemonCpuMs }) => daemonCpuMs),
+    browserCpuMs: middle(({ browserCpuMs }) => browserCpuMs),
+    nodes: middle(({ nodeCount }) => nodeCount),
+  };
+}
+
+function printCalls(route: string, { calls, completeMs }: Sample): void {
+  console.log(`${route}: complete at ${Math.round(completeMs)} ms`);
+  for (const { path, startMs, endMs, bytes } of calls) {
+    const figures = [startMs, endMs - startMs, bytes / 1000].map((figure) => figure.toFixed(0).padStart(6));
+    const name = path.replace(/^\/v1\/projects\/[\w-]+\//, '').replace(/[\da-f-]{36}/g, 'ID');
+    console.log(`  at ${figures[0]} ms for ${figures[1]} ms ${figures[2]} kB  ${name.slice(0, 100)}`);
+  }
+}
+
+const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'request-seconds': '600' });
+const browser = await launch();
+try {
+  const review = await loadFullReview(daemon, Number(scale));
+  await attachRealPaper(review);
+  const vote = await prepareVote(review);
+  const visits = (await visitsOf(review)).filter(isWanted);
+  const devtools = await browser.newBrowserCDPSession();
+  const browserMs = async () =>
+    (await devtools.send('SystemInfo.getProcessInfo')).processInfo.reduce(
+      (sum, { cpuTime }) => sum + 1000 * cpuTime,
+      0,
+    );
+  const load = await pageLoader(await newProfile(browser));
+  const open = ({ path, person }: Visit) =>
+    load(`${daemon.api}/app/#/projects/${review.project}/${path}?token=${person.token}`);
+
+  const samples = new Map(visits.map(({ route }) => [route, [] as Sample[]]));
+  const errors = new Set<string>();
+  await awaitIdle(daemon, 2000);
+  // Rounds of all pages, so that a busy moment of the machine does not fall on all samples of one. The first round may
+  // find a cache empty, which the median ignores.
+  for (let round = 0; round < rounds; round++)
+    for (const visit of visits) {
+      await vote();
+      await awaitIdle(daemon, 40);
+      const [daemonBefore, browserBefore] = [cpuMs(daemon), await browserMs()];
+      const loaded = await open(visit);
+      const costs = { daemonCpuMs: cpuMs(daemon) - daemonBefore, browserCpuMs: (await browserMs()) - browserBefore };
+      samples.get(visit.route)!.push({ ...loaded, ...costs });
+      for (const error of loaded.errors) errors.add(`${visit.route}: ${error}`);
+    }
+
+  const baselineMs = median(samples.get(BASELINE)!.map(({ completeMs }) => completeMs));
+  const rows = [...samples].map(([route, own]) => rowOf(route, own, baselineMs)).sort((a, b) => b.value - a.value);
+  if (only) for (const [route, own] of samples) printCalls(route, own.at(-1)!);
+  console.table(rows, ['name', 'value', 'ratio', 'requests', 'chain', 'daemonCpuMs', 'browserCpuMs', 'nodes']);
+  console.log(`${rows.filter(({ ratio }) => ratio > TARGET).length} of ${rows.length} pages miss the target ${TARGET}`);
+  assert.deepEqual([...errors], [], 'pages show errors');
+  mkdirSync(directory, { recursive: true });
+  writeFileSync(`${directory}/pages.json`, `${JSON.stringify(rows, null, 1)}\n`);
+} finally {
+  await Promise.all([browser.close(), daemon.done()]);
+}
