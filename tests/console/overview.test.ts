@@ -6,6 +6,7 @@ import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { Tab } from '../http/support/tab.js';
 import { audit, click, funnelStep, sees, visit } from './browser.js';
+import { pageLoader } from './page_load.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 
 setUpStories();
@@ -56,6 +57,29 @@ story('a review looks finished only once it is checked, and not while a correcti
   await audit(own, 'overview-of-reviewer');
   await click(own, 'Finish your form');
   await own.waitForURL(new RegExp(`extract/${review.stage}/${study}`));
+});
+
+story('a page runs the checks only if it shows their result, and a note runs them once', async () => {
+  const chain = await Chain.ready(daemon, 2),
+    { review, ada, ben } = chain;
+  for (const study of review.studies) await chain.include(study);
+  for (const reviewer of [ada, ben]) await chain.extract(reviewer, review.studies[0]!, 'complete');
+  await approve(review);
+  await body(review.admin.finish(`${review.path}/stages/${chain.fullText.stage}/complete`, { body: {} }));
+  const page = await open(review.admin, '/');
+  const load = await pageLoader(page);
+  async function runsOfChecks(path: string): Promise<number> {
+    const { calls, errors } = await load(`${daemon.api}/app/#/projects/${review.project}/${path}`);
+    assert.deepEqual(errors, []);
+    return calls.filter((call) => /complete=true|\/checks$/.test(call.path)).length;
+  }
+  assert.equal(await runsOfChecks('screening'), 0);
+  assert.equal(await runsOfChecks(`stages/${chain.fullText.stage}`), 0);
+  assert.equal(await runsOfChecks('extraction'), 1, 'it lists the corrections');
+  assert.equal(await runsOfChecks('prisma'), 1);
+  const note = await page.locator('.note', { hasText: 'See the checks' }).locator('.grow').innerText();
+  await click(page, 'See the checks');
+  assert.equal(note, `${await page.locator('.checks .headline').innerText()}. Some work is unfinished.`);
 });
 
 story('completing a stage, and approving a change in it, say what is then open', async () => {

@@ -15,13 +15,31 @@ export function backlogOf(findings: Finding[], { findingsOfWork = [] }: Schemas[
   };
 }
 
-export function backlogHeadline({ problems, ofWork }: Backlog): string {
-  if (problems.length > 0) return `${count(problems.length, 'problem')} to fix before you submit`;
-  return ofWork.length > 0 ? 'No problem to fix so far' : 'The checks found no problems';
+export type BacklogSize = Record<keyof Backlog, number>;
+
+export const sizeOfBacklog = ({ problems, ofWork }: Backlog): BacklogSize => ({
+  problems: problems.length,
+  ofWork: ofWork.length,
+});
+
+/** From a complete overview alone. Undefined if it may not have run the checks, as it does not early in a review. */
+export function countedBacklog({ steps, todo, findingsOfWork }: Schemas['Overview']): BacklogSize | undefined {
+  const step = steps.find(({ kind }) => kind === 'checks');
+  const { forYou = 0, forOthers = 0 } = step?.waiting.find(({ kind }) => kind === 'findings') ?? {};
+  const open = forYou + forOthers;
+  if (open === 0 && step?.state !== 'done') return undefined;
+  // An archived project has no to-do list.
+  const problems = findingsOfWork ? (todo.find(({ kind }) => kind === 'findings')?.count ?? 0) : open;
+  return { problems, ofWork: open - problems };
 }
 
-export const backlogText = (backlog: Backlog): string =>
-  `${backlogHeadline(backlog)}.${backlog.ofWork.length > 0 ? ' Some work is unfinished.' : ''}`;
+export function backlogHeadline({ problems, ofWork }: BacklogSize): string {
+  if (problems > 0) return `${count(problems, 'problem')} to fix before you submit`;
+  return ofWork > 0 ? 'No problem to fix so far' : 'The checks found no problems';
+}
+
+export const backlogText = (size: BacklogSize): string =>
+  `${backlogHeadline(size)}.${size.ofWork > 0 ? ' Some work is unfinished.' : ''}`;
 
 /** Unfinished work that the to-do list only counts. The Checks page says which answers or ratings it means. */
 export const isSecondLook = ({ kind }: Finding): boolean =>

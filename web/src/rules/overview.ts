@@ -82,6 +82,10 @@ export function openAround(stage: Schemas['StageView'], stages: Schemas['StageVi
   return steps.filter((step) => matters(step) && (step.waiting.length > 0 || step.partial));
 }
 
+/** Whether the studies of every stage of this kind are counted. Only corrections and problems then wait for the checks. */
+export const isCounted = ({ steps }: Schemas['Overview'], kind: 'screening' | 'extraction'): boolean =>
+  !steps.some((step) => step.kind === kind && step.partial);
+
 /** For a review that came from a file. */
 export function importedText({
   fileName,

@@ -10,8 +10,9 @@ type Props = { stage: Schemas['StageView']; children: ComponentChildren };
 /** What is open in a stage or before it, below the sentence in `children`. Nothing if all is done. */
 export function OpenWork({ stage, children }: Props) {
   const { stages } = useProject();
+  const overview = useOverview(({ steps }) => openAround(stage, stages, steps).some(({ partial }) => partial));
   return (
-    <Loaded from={useOverview()}>
+    <Loaded from={overview}>
       {({ steps }) => {
         const open = openAround(stage, stages, steps);
         return (

@@ -25,20 +25,27 @@ export function useLatestOverview({ reads = false } = {}): Loading<Schemas['Over
 }
 
 /** As a download, which has no time limit. */
-const readComplete = async (api: ProjectApi): Promise<Schemas['Overview']> =>
+export const readCompleteOverview = async (api: ProjectApi): Promise<Schemas['Overview']> =>
   JSON.parse(await (await api.file('/overview', {}, { complete: true, review: true })).text());
 
-/** The quick overview at once. If that is partial, the complete one replaces it when it arrives. */
-export function useOverview(): Loading<Schemas['Overview']> {
+/**
+ * The quick overview at once. If that is partial, the complete one replaces it when it arrives. That may run the checks
+ * on the whole project, so a page that shows only some steps says with `lacksMore` whether the quick one falls short.
+ */
+export function useOverview(lacksMore = (_quick: Schemas['Overview']) => true): Loading<Schemas['Overview']> {
   const { api } = useProject();
   const quick = useRead(QUICK_OVERVIEW, () => readQuickOverview(api), { refetchInterval: REFRESH_MS });
-  const isPartial = quick.value?.complete === false;
+  const isPartial = quick.value?.complete === false && lacksMore(quick.value);
   const basis = JSON.stringify(quick.value);
-  const complete = useRead(['complete overview', basis], async () => ({ basis, overview: await readComplete(api) }), {
-    enabled: isPartial,
-    refetchInterval: REFRESH_MS,
-    meta: { isSnapshot: true },
-  });
+  const complete = useRead(
+    ['complete overview', basis],
+    async () => ({ basis, overview: await readCompleteOverview(api) }),
+    {
+      enabled: isPartial,
+      refetchInterval: REFRESH_MS,
+      meta: { isSnapshot: true },
+    },
+  );
   const checked = isPartial && complete.value?.basis === basis ? complete.value?.overview : undefined;
   const latest = checked ?? quick.value;
   useLayoutEffect(() => void (latest && queryClient.setQueryData([api.project, LATEST_OVERVIEW], latest)), [latest]);

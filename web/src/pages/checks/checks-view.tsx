@@ -1,7 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
 import type { Finding } from '../../rules/finding-kinds';
-import { backlogHeadline, backlogOf, bySubject, isSecondLook, SECTIONS } from '../../rules/findings';
+import { backlogHeadline, backlogOf, bySubject, isSecondLook, SECTIONS, sizeOfBacklog } from '../../rules/findings';
 import { count } from '../../rules/format';
 import { Button } from '../../ui/controls';
 import { useQueryState } from '../../ui/location';
@@ -23,7 +23,7 @@ export function ChecksView({ findings, overview, onReload }: Props) {
     <div class="checks">
       <div class="row">
         <div class="grow" role="status">
-          <p class="headline">{backlogHeadline(backlog)}</p>
+          <p class="headline">{backlogHeadline(sizeOfBacklog(backlog))}</p>
           {backlog.ofWork.length > 0 && (
             <p class="muted">
               Unfinished work is not counted here:{' '}

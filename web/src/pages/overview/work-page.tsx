@@ -5,6 +5,7 @@ import { Redirect } from 'wouter-preact';
 import { useProject } from '../../api/context';
 import { useOverview } from '../../components/overview/use-overview';
 import { funnelOf } from '../../rules/funnel';
+import { isCounted } from '../../rules/overview';
 import { nextWorkPath } from '../../rules/todo';
 import { Empty, Loaded, Note, Page } from '../../ui/layout';
 import { StuckWork } from './stuck-work';
@@ -23,6 +24,7 @@ function Stages({ kind, overview }: Props) {
   const todo = overview.todo.filter(
     (item) => item.kind === 'firstImport' || steps.some((step) => step.kind === item.step),
   );
+  const complete = kind === 'screening' ? isCounted(overview, kind) : overview.complete;
   if (stages.length === 0)
     return (
       <Empty>
@@ -40,7 +42,7 @@ function Stages({ kind, overview }: Props) {
           {isAdmin && <a href={link('team')}>Change your roles</a>}
         </Note>
       )}
-      {todo.length > 0 && <TodoList overview={{ ...overview, todo }} />}
+      {todo.length > 0 && <TodoList overview={{ ...overview, todo, complete }} />}
       {isAdmin && <StuckWork steps={steps} todo={todo} />}
       {stages.map((stage) => {
         const id = stage.steps[0]!.stageId!;
@@ -67,24 +69,27 @@ function Stages({ kind, overview }: Props) {
   );
 }
 
-function Work({ kind, overview }: Props) {
+function Work({ kind }: Pick<Props, 'kind'>) {
   const { link } = useProject();
   // Decided once, when all stages are counted, so that a refresh does not take the page away from its reader.
   const decision = useRef<{ path: string | undefined } | undefined>(undefined);
-  if (!overview.steps.some((step) => step.kind === kind && step.partial))
-    decision.current ??= { path: nextWorkPath(overview.todo, kind) };
+  const decide = ({ todo }: Props['overview']) => decision.current ?? { path: nextWorkPath(todo, kind) };
+  // Only the checks find corrections, and only the list of extraction's stages shows them.
+  const overview = useOverview((quick) => !isCounted(quick, kind) || (kind === 'extraction' && !decide(quick).path));
+  if (overview.value && isCounted(overview.value, kind)) decision.current = decide(overview.value);
   const path = decision.current?.path;
-  return path ? <Redirect to={link(path).slice(1)} replace /> : <Stages kind={kind} overview={overview} />;
+  if (path) return <Redirect to={link(path).slice(1)} replace />;
+  return <Loaded from={overview}>{(value) => <Stages kind={kind} overview={value} />}</Loaded>;
 }
 
 export const ScreeningPage = () => (
   <Page title="Screening">
-    <Loaded from={useOverview()}>{(overview) => <Work kind="screening" overview={overview} />}</Loaded>
+    <Work kind="screening" />
   </Page>
 );
 
 export const ExtractionPage = () => (
   <Page title="Extraction">
-    <Loaded from={useOverview()}>{(overview) => <Work kind="extraction" overview={overview} />}</Loaded>
+    <Work kind="extraction" />
   </Page>
 );

@@ -1,12 +1,14 @@
 import { useProject } from '../../api/context';
 import { useOverview } from '../../components/overview/use-overview';
 import { count } from '../../rules/format';
+import { isCounted } from '../../rules/overview';
 import { Note } from '../../ui/layout';
 
 /** A completed form, or a correction of one, is not in the results until its study is finalised. */
 export function UnfinalisedNote({ stageId }: { stageId: string }) {
   const { link } = useProject();
-  const waiting = useOverview().value?.todo.find((item) => item.kind === 'comparisons' && item.stageId === stageId);
+  const overview = useOverview((quick) => !isCounted(quick, 'extraction'));
+  const waiting = overview.value?.todo.find((item) => item.kind === 'comparisons' && item.stageId === stageId);
   if (!waiting) return null;
   return (
     <Note>
