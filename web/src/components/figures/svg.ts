@@ -41,18 +41,25 @@ function classOf(element: SVGElement): string {
     .join(' ');
 }
 
-/** `drawRow` replaces each group that has a `data-row`. */
-export function svgElements(svg: string, drawRow: (index: number, children: ComponentChild[]) => ComponentChild) {
+/** A group that has a `data-row`. Nothing is copied until it is asked for. Only a row of cells has a `label`. */
+export type SvgRow = { index: number; whole: () => ComponentChild[]; label?: () => ComponentChild };
+
+/** `drawRow` replaces each row, from the top of the figure down. */
+export function svgElements(svg: string, drawRow: (row: SvgRow) => ComponentChild) {
   function copy(node: Node): ComponentChild {
     if (node instanceof Text) return node.data;
     if (!(node instanceof SVGElement) || !ELEMENTS.test(node.localName)) return null;
     // The figure's title would be a tooltip over all of it.
     if (node.matches('svg > title')) return null;
-    const children = [...node.childNodes].map(copy);
-    if (node.dataset['row']) return drawRow(Number(node.dataset['row']), children);
+    const whole = () => [...node.childNodes].map(copy);
+    const index = node.getAttribute('data-row');
+    if (index) {
+      const label = node.querySelector('[data-part]') ? () => copy(node.firstElementChild!) : undefined;
+      return drawRow({ index: Number(index), whole, label });
+    }
     const attributes = [...node.attributes].filter(({ name }) => ATTRIBUTES.test(name));
     const copied = Object.fromEntries(attributes.map(({ name, value }) => [name, value]));
-    return h(node.localName, { ...copied, class: classOf(node) || undefined }, children);
+    return h(node.localName, { ...copied, class: classOf(node) || undefined }, whole());
   }
   return copy(new DOMParser().parseFromString(policy?.createHTML(svg) ?? svg, 'image/svg+xml').documentElement);
 }

@@ -21,7 +21,7 @@ import { EarlierDay } from '../../components/prisma/earlier-day';
 import { useAsOf } from '../../components/prisma/flow-scope';
 import { WithheldNote } from './withheld-note';
 import { ExportFile } from './export-file';
-import { Fold } from './fold';
+import { FoldedCard } from './folded-card';
 import { PaperCard } from './paper-card';
 import { hasJudgements } from '../../rules/measures';
 import { resultDownloads } from './results-downloads';
@@ -98,21 +98,21 @@ export function ExportsPage() {
         }
       >
         <WithheldNote />
-        <Fold title="For the manuscript" about="lists of studies, and the methods">
+        <FoldedCard title="For the manuscript" about="lists of studies, and the methods">
           <Downloads rows={MANUSCRIPT_DOWNLOADS} scope={scope} />
-        </Fold>
+        </FoldedCard>
         <Loaded from={forms}>
           {(items) =>
             items.map(({ id, name, publishedVersion }) => (
-              <Fold key={id} title={name} about="answers, results, risk of bias and quotes">
+              <FoldedCard key={id} title={name} about="answers, results, risk of bias and quotes">
                 <FormExports scope={{ ...scope, form: id }} name={name} version={publishedVersion ?? 0} />
-              </Fold>
+              </FoldedCard>
             ))
           }
         </Loaded>
-        <Fold title="Project" about="the whole review, references and screening">
+        <FoldedCard title="Project" about="the whole review, references and screening">
           <Downloads rows={PROJECT_DOWNLOADS} scope={scope} />
-        </Fold>
+        </FoldedCard>
       </Card>
     </Page>
   );

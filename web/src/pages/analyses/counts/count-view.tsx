@@ -19,9 +19,9 @@ export function CountView({ result }: ViewProps) {
   const pages = useMemo(
     () =>
       result.figurePages?.map((svg) =>
-        svgElements(svg, (cell, children) => (
-          <g class="count-cell" onClick={() => open(cell)}>
-            {children}
+        svgElements(svg, ({ index, whole }) => (
+          <g class="count-cell" onClick={() => open(index)}>
+            {whole()}
           </g>
         )),
       ),

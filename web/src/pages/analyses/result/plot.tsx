@@ -3,7 +3,11 @@ import { svgElements } from '../../../components/figures/svg';
 import { useQueryState } from '../../../ui/location';
 import { indexOfClicked, numbersOf } from '../sources/numbers';
 import { SourceBar } from '../sources/source-bar';
+import { PlotRow } from './plot-row';
 import { useSourceLink, type Result } from './use-result';
+
+/** More than a large screen shows. */
+const ROWS_AT_ONCE = 60;
 
 /** `row` is an index into the result's rows, and `number` into that row's numbers. */
 type Chosen = { row: number; number: number };
@@ -62,21 +66,19 @@ export function Plot({ label, svg, result }: { label: string; svg: string; resul
     choose({ row: index, number: indexOfClicked(result.rows[index], { part, value: target.textContent ?? '' }) });
   }
 
-  const figure = useMemo(
-    () =>
-      svgElements(svg, (index, children) => (
-        <a
-          href={sourceLink(result.rows[index]!)}
-          tabindex={-1}
-          data-index={index}
-          aria-current={result.rows[index]!.studyId === study}
-          onClick={(event) => onClick(event, index)}
-        >
-          {children}
-        </a>
-      )),
-    [svg, result, study],
-  );
+  const figure = useMemo(() => {
+    let position = 0;
+    return svgElements(svg, (drawn) => (
+      <PlotRow
+        row={drawn}
+        href={sourceLink(result.rows[drawn.index]!)}
+        isCurrent={result.rows[drawn.index]!.studyId === study}
+        isFar={position++ >= ROWS_AT_ONCE}
+        onClick={(event) => onClick(event, drawn.index)}
+        onFocusedCells={() => choose((same) => same && { ...same })}
+      />
+    ));
+  }, [svg, result, study]);
   return (
     <>
       <div

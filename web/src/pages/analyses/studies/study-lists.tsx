@@ -1,6 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useEffect } from 'preact/hooks';
 import { groupBy } from '../../../rules/tree';
+import { Fold } from '../../../ui/fold';
 import { Card } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
 import type { Sorting } from '../sorting/sorting';
@@ -32,16 +33,13 @@ export function StudyLists({ result, sorting }: { result: Result; sorting: Sorti
   return (
     <Card title={`Included studies (${result.studies.length})`}>
       {LISTS.filter(({ key }) => lists.has(key)).map(({ key, title, isOpen }) => (
-        <details key={key} open={isOpen}>
-          <summary>
-            {title} ({lists.get(key)!.length})
-          </summary>
+        <Fold key={key} summary={`${title} (${lists.get(key)!.length})`} startsOpen={isOpen}>
           <ul class="list">
             {lists.get(key)!.map((study) => (
               <StudyRow key={study.id} result={result} study={study} sorting={sorting} />
             ))}
           </ul>
-        </details>
+        </Fold>
       ))}
     </Card>
   );
