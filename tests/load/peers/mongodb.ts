@@ -98,7 +98,7 @@ async function check(stored: Collections): Promise<void> {
 async function dropDatabases(client: MongoClient): Promise<void> {
   const { databases } = await client.db().admin().listDatabases({ nameOnly: true });
   for (const { name } of databases)
-    if (name === DATABASE || name.startsWith('bench_')) await client.db(name).dropDatabase();
+    if (name === DATABASE || name.startsWith('evidenced_test_')) await client.db(name).dropDatabase();
 }
 
 async function uriIn(output: NodeJS.ReadableStream): Promise<string | undefined> {
