@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { archive } from './support/archive.js';
 import { Daemon } from './support/daemon.js';
 import { pdf, upload } from './support/full_texts.js';
+import { approve } from './support/gold.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
 
@@ -59,4 +60,34 @@ test('paths keep any script, and the start and extension of a long name', async 
   const zip = Buffer.from(await response.arrayBuffer()),
     header = zip.lastIndexOf('PK\x03\x04', zip.indexOf('Иванов'));
   assert.ok(zip.readUInt16LE(header + 6) & 0x800, 'the entry is flagged as UTF-8');
+});
+
+test('series and quotes are the same as their own exports, with or without rows, and have the counts of their gold', async () => {
+  const review = await Review.create(daemon);
+  await review.addForm({ target: 1 }, [
+    { id: 'weight', label: 'Weight', kind: 'series' },
+    { id: 'remarks', label: 'Remarks', kind: 'text' },
+  ]);
+  await review.addStudies([{ title: 'First' }, { title: 'Second' }]);
+  const ada = await review.member('reviewer');
+  const folder = `forms/${review.form}`;
+  const rowCounts = async () => {
+    const { versioned, manifest, cells } = await archive(review);
+    const goldOf = (file: string) => manifest.files.find(({ name }: any) => name === `${folder}/${file}`).gold;
+    for (const file of ['series.csv', 'quotes.csv']) {
+      const own = `${review.path}/${folder}/exports/${file}?idsOnly=true`;
+      assert.equal(versioned[`${folder}/${file}`], (await review.admin.get(own)).text);
+      assert.equal(versioned[`${folder}/gold-${file}`], (await review.admin.get(`${own}&gold=true`)).text);
+      assert.deepEqual(goldOf(`gold-${file}`), goldOf('gold.csv'));
+    }
+    return [goldOf('gold.csv').current, ...['series.csv', 'gold-series.csv'].map((file) => cells(file).length)];
+  };
+  await body(ada.post(`${review.session(review.studies[0])}/complete`, review.body({ remarks: 'None' })));
+  await approve(review);
+  assert.deepEqual(await rowCounts(), [1, 0, 0]);
+  const weight = [{ time: '1', average: '20' }];
+  await body(ada.post(`${review.session(review.studies[1])}/complete`, review.body({ weight })));
+  assert.deepEqual(await rowCounts(), [1, 1, 0]);
+  await approve(review);
+  assert.deepEqual(await rowCounts(), [2, 1, 1]);
 });

@@ -45,8 +45,9 @@ struct evd_export {
     size_t passed_heads;                             /* by the last run that scanned any; 0 before the first */
     struct {
         evd_uuid study, session, version;
-        size_t item; /* the next */
-    } open;          /* the version that is half written; nil: none */
+        size_t item;             /* the next */
+    } open;                      /* the version that is half written; nil: none */
+    bool has_points, has_quotes; /* among the answers written so far */
     struct evd_export_part *part;
     const struct evd_export_sheet *sheet;
     struct evd_export_summary *summary; /* the manifest's; else NULL */
@@ -80,6 +81,9 @@ struct evd_export_format {
 
 extern const struct evd_export_format evd_export_csv, evd_export_long, evd_export_ndjson, evd_export_series,
     evd_export_quotes;
+
+/* series.csv and quotes.csv of sessions that are known to have none. They write the header, and read no session. */
+extern const struct evd_export_source evd_source_empty_series, evd_source_empty_quotes;
 
 /** Read the next page. The number of store calls does not depend on the number of answers. */
 void evd_export_read(struct evd_call *call, const struct evd_export_stream *stream);

@@ -36,7 +36,7 @@ static struct evd_export *begin(struct evd_call *call, struct evd_export_stream 
     export->part = &stream->part;
     export->has_checks = stream->part.is_gold && evd_form_has_asked_checks(form, call->cut.stamp);
     export->sheet = &stream->sheet;
-    if (stream->part.is_gold) {
+    if (stream->part.is_gold && stream->part.gold == NULL) { /* an empty file of an archive brings its counts */
         stream->part.gold = EVD_NEW(call->arena, struct evd_gold_counts);
         stream->part.gold->left_out = EVD_NEW(call->arena, struct evd_gold_left_out);
     }

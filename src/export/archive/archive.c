@@ -282,6 +282,21 @@ static void drop_file(struct evd_export_archive *archive) {
     memmove(&archive->files[at], &archive->files[at + 1], later * sizeof *archive->files);
 }
 
+/* A table of answers has seen every answer of its sessions, so their series or quotes need no walk if it met none. */
+static void spare_empty_files(struct evd_export_archive *archive, const struct evd_export_part *answers) {
+    for (struct evd_export_part *part = archive->parts + archive->begun; part < archive->parts + archive->count;
+         part++) {
+        if (!evd_uuid_equal(part->form, answers->form) || part->is_gold != answers->is_gold ||
+            part->is_dormant != answers->is_dormant)
+            continue;
+        const bool lacks_series = part->source == &evd_source_series && !answers->sessions->has_points;
+        const bool lacks_quotes = part->source == &evd_source_quotes && !answers->sessions->has_quotes;
+        if (!lacks_series && !lacks_quotes) continue;
+        part->source = lacks_series ? &evd_source_empty_series : &evd_source_empty_quotes;
+        part->gold = answers->gold;
+    }
+}
+
 static void continue_file(struct evd_call *call, struct evd_export_stream *stream, struct evd_text page,
                           bool has_more) {
     struct evd_export_archive *archive = stream->archive;
@@ -296,8 +311,11 @@ static void continue_file(struct evd_call *call, struct evd_export_stream *strea
         if (archive->withheld.size_bytes > 0) add_page(stream, archive->withheld);
     }
     add_page(stream, page);
-    if (!has_more && stream->part.source == &evd_source_answers) archive->blinded_sessions += stream->part.withheld;
-    if (!has_more) file->sha256 = evd_export_digest_text(&archive->digest, call->arena);
+    if (has_more) return;
+    file->sha256 = evd_export_digest_text(&archive->digest, call->arena);
+    if (stream->part.source != &evd_source_answers) return;
+    archive->blinded_sessions += stream->part.withheld;
+    spare_empty_files(archive, &stream->part);
 }
 
 void evd_archive_send(struct evd_call *call, struct evd_export_stream *stream, struct evd_text page, bool has_more) {
