@@ -116,11 +116,31 @@ struct evd_text evd_csv_unescape(struct evd_text cell, struct evd_buffer *storag
     return tail(evd_buffer_text(storage), start);
 }
 
+static bool is_alphanumeric(char c) {
+    return is_letter(c) || is_digit(c);
+}
+
+/* Most cells need neither quotes nor escapes, which one pass can tell. */
+static bool is_plain(struct evd_text cell) {
+    static const bool needs_care[UINT8_MAX + 1] = {
+        [','] = true, ['"'] = true, [';'] = true, ['\r'] = true, ['\n'] = true};
+    if (!is_alphanumeric(cell.bytes[0]) || !is_alphanumeric(cell.bytes[cell.size_bytes - 1])) return false;
+    bool has_any = false;
+    for (size_t i = 0; i < cell.size_bytes; i++)
+        has_any |= needs_care[(uint8_t)cell.bytes[i]];
+    return !has_any;
+}
+
 void evd_csv_write_cell(struct evd_csv_writer *writer, struct evd_text cell) {
     struct evd_buffer *out = writer->buffer;
     if (writer->is_printable) cell = evd_printable_text(cell, out->arena);
     if (writer->cells > 0) evd_buffer_add_byte(out, ',');
     writer->only_empty = writer->cells++ == 0 && cell.size_bytes == 0;
+    if (cell.size_bytes == 0) return;
+    if (is_plain(cell)) {
+        evd_buffer_add_text(out, cell);
+        return;
+    }
     bool is_quoted = needs_quotes(cell);
     if (is_quoted) evd_buffer_add_byte(out, '"');
     if (writer->as_shown)
