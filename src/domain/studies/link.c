@@ -76,7 +76,8 @@ static const char *const formats[] = {"NCT_########",    "ISRCTN_########",  "AC
                                       "TCTR###########", "NTR_####",         "CTRI/####/##/######",  "20##-00####-##",
                                       "20##-5#####-##"};
 
-enum { LONGEST_NUMBER = 40, FEWEST_OTHER_BYTES = 6 };
+enum { LONGEST_NUMBER = 40, FEWEST_OTHER_BYTES = 6, LONGEST_PORTAL = 5 };
+enum { MOST_BYTES_BEFORE_DIGIT = LONGEST_PORTAL + LONGEST_NUMBER };
 
 static bool is_digit(char c) {
     return c >= '0' && c <= '9';
@@ -137,10 +138,21 @@ static struct evd_text without_portal(struct evd_text text) {
     return text;
 }
 
+/* Where a number can start next, from `at` on. Each has a digit near its start, and most of a text has none. */
+static size_t next_start(struct evd_text text, size_t at, size_t *digit_at) {
+    if (*digit_at < at) *digit_at = at;
+    while (*digit_at < text.size_bytes && !is_digit(text.bytes[*digit_at]))
+        ++*digit_at;
+    if (*digit_at == text.size_bytes) return text.size_bytes;
+    return *digit_at - at > MOST_BYTES_BEFORE_DIGIT ? *digit_at - MOST_BYTES_BEFORE_DIGIT : at;
+}
+
 /* Returns the new count, which is above the limit when there are too many. */
 static size_t collect(struct evd_text text, struct evd_text *numbers, size_t count, struct evd_arena *arena) {
     char number[LONGEST_NUMBER];
-    for (size_t at = 0; at < text.size_bytes && count <= EVD_MOST_REGISTRATIONS; at++) {
+    for (size_t at = 0, digit_at = 0; count <= EVD_MOST_REGISTRATIONS; at++) {
+        at = next_start(text, at, &digit_at);
+        if (at == text.size_bytes) break;
         if (at > 0 && (is_letter(text.bytes[at - 1]) || is_digit(text.bytes[at - 1]))) continue;
         const struct evd_text rest = without_portal((struct evd_text){text.bytes + at, text.size_bytes - at});
         struct evd_text found = {number, 0};

@@ -15,6 +15,9 @@ START_TEST(registration_numbers_are_found_whole_and_normalised) {
                  {"EUCTR2020-001113-21-GB, 2020-001113-21", "2020-001113-21", 1},
                  {"JPRN-jRCTs031190226 (jRCTs031190226)", "JRCTS031190226", 1},
                  {"ChiCTR-TRC-12002345; RBR-8969zg; NL8547; SLCTR/2020/011.", "CHICTR-TRC-12002345", 4},
+                 {"A sentence that goes on for some time without any digit names JPRN-jRCTs031190226, and then another "
+                  "one that is just as long and has no digit either names ISRCTN: 12345678 at its end",
+                  "JRCTS031190226", 2},
                  {"per-protocol, per-1000, NL100", NULL, 0},
                  {"NCT0123456, NCT012345678, XNCT01234567, NCT", NULL, 0},
                  {"NTR1001 NTR1002 NTR1003 NTR1004", "NTR1001", 4},
