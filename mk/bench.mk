@@ -31,6 +31,7 @@ BENCH_SUITES = bench-commands \
     $(if $(call bench-selects,$(addprefix peer-save-,many one mongodb mongodb-plain mongodb-one) release-complete $(BESIDE_0.5.0)),bench-peers) \
     $(if $(call bench-selects,vote-requests),bench-screening) \
     $(if $(call bench-selects,console-start),bench-start) \
+    $(if $(call bench-selects,pages),bench-pages) \
     $(call bench-selects,slow-store crowded-project)
 
 ## make bench           throughput, latency and memory; BENCH_ONLY=save-many BENCH_SECONDS=1 BENCH_ROUNDS=7 STORE=mongodb
