@@ -1,34 +1,25 @@
-// The generated review with every feature in use. It is generated once for each scale, and then loaded from its dump.
+// The generated review with every feature in use. It is generated once for each scale, and kept as a dump and as a data directory.
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Daemon } from '../../http/support/daemon.js';
+import { dataOf } from '../../http/support/integrity.js';
 import { Client } from './client.js';
-import { addExtractionFeatures } from './full/extraction.js';
-import { addPaper } from './full/paper.js';
-import { addScreeningFeatures } from './full/screening.js';
+import { awaitIdle } from './costs.js';
+import { addFeatures, type Ids } from './full/features.js';
 import { Site } from './full/site.js';
 import { dump, generate, loadDump, type Review } from './review.js';
 
 const SOURCES = 'tests/load/reports';
 const directory = process.env['BENCH_REVIEWS'] ?? 'build/bench/reviews';
 
-async function addFeatures(site: Site) {
-  const screening = await addScreeningFeatures(site);
-  const extraction = await addExtractionFeatures(site);
-  const paper = await addPaper(site, extraction.checkedForm);
-  return { study: site.included[0]!, ...screening, ...extraction, ...paper };
-}
-
-/** One record of each kind. `study` is pooled, and has something of all that a study can have. */
-export type Ids = Awaited<ReturnType<typeof addFeatures>>;
 export type FullReview = Review & { ids: Ids };
 type Stored = Omit<FullReview, 'admin' | 'reviewers'> & { admin: string; reviewers: [string, string] };
 
 function generatorDigest(): string {
   const steps = readdirSync(join(SOURCES, 'full')).map((name) => `full/${name}`);
   const hash = createHash('sha256');
-  for (const name of ['review.ts', 'full_review.ts', ...steps.sort()]) hash.update(readFileSync(join(SOURCES, name)));
+  for (const name of ['review.ts', ...steps.sort()]) hash.update(readFileSync(join(SOURCES, name)));
   return hash.digest('hex').slice(0, 12);
 }
 
@@ -55,11 +46,37 @@ export async function storedReview(scale: number): Promise<string> {
   return stem;
 }
 
-/** Loads the review at this multiple of the usual size. The daemon then indexes it in the background. */
+async function whileStopped(daemon: Daemon, work: () => void): Promise<void> {
+  daemon.signal('SIGTERM');
+  await daemon.ended();
+  work();
+  await daemon.restart();
+}
+
+/** Loading and indexing ten times the size takes a minute, and copying the result takes seconds. */
+async function loadEmbedded(daemon: Daemon, stem: string): Promise<void> {
+  const [kept, partial] = [`${stem}.data`, `${stem}.${process.pid}`];
+  if (existsSync(kept))
+    return whileStopped(daemon, () => {
+      rmSync(dataOf(daemon), { recursive: true });
+      cpSync(kept, dataOf(daemon), { recursive: true });
+    });
+  await loadDump(daemon, `${stem}.evdump`);
+  await awaitIdle(daemon, 2000);
+  await whileStopped(daemon, () => cpSync(dataOf(daemon), partial, { recursive: true }));
+  if (existsSync(kept))
+    rmSync(partial, { recursive: true }); // another run was faster
+  else renameSync(partial, kept);
+}
+
+/**
+ * Gives a new daemon the review at this multiple of the usual size. On the embedded store it restarts, so its ports change.
+ * It may then still be indexing.
+ */
 export async function loadFullReview(daemon: Daemon, scale: number): Promise<FullReview> {
   const stem = await storedReview(scale);
   const stored = JSON.parse(readFileSync(`${stem}.json`, 'utf8')) as Stored;
-  await loadDump(daemon, `${stem}.evdump`);
+  await (daemon.store === 'embedded' ? loadEmbedded(daemon, stem) : loadDump(daemon, `${stem}.evdump`));
   const [first, second] = stored.reviewers;
   const reviewers: Review['reviewers'] = [new Client(daemon, first), new Client(daemon, second)];
   return { ...stored, admin: new Client(daemon, stored.admin), reviewers };
