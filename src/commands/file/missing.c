@@ -13,8 +13,8 @@ static const struct evd_parameter stage_parameter = {.name = "stage", .kind = EV
 /* Both indexes of candidates have this order, so a cursor outlives a change of the stages. */
 static const struct evd_page_order by_addition = {.count = 1, .kinds = {EVD_VALUE_TIME}};
 
-/* A list that needs more batches is a long read. */
-enum { BATCH_STUDIES = EVD_LIMIT_PAGE, SHORT_READ_BATCHES = 2 };
+/* A list that needs more batches starts again as a long read. Few reviews include as many records. */
+enum { BATCH_STUDIES = EVD_LIMIT_PAGE, SHORT_READ_BATCHES = 4 };
 
 struct position {
     evd_uuid id; /* nil: before the first study */
