@@ -22,6 +22,16 @@ static struct evd_operation_progress progress_of(const struct evd_operation *ope
     return progress;
 }
 
+/*
+ * Does hidden work decide which records its sweeps rewrite? A mapping rewrites only the answers with the mapped option,
+ * and a re-evaluation releases the claim on a form that only an Include takes.
+ */
+static bool rewrites_by_work(enum evd_operation_kind kind) {
+    return kind == EVD_OPERATION_PUBLICATION || kind == EVD_OPERATION_REEVALUATION ||
+           kind == EVD_OPERATION_STAGE_COMPLETION || kind == EVD_OPERATION_DEFINITION_DELETION ||
+           kind == EVD_OPERATION_WORK_WITHDRAWAL;
+}
+
 struct evd_operation_view evd_operation_view_of(struct evd_call *call, const struct evd_operation *operation) {
     bool is_stalled = operation->finished_at == 0 && operation->stalls_at != 0 && call->now_ms >= operation->stalls_at;
     if (operation->phase.value == EVD_PHASE_QUARANTINED) is_stalled = false;
@@ -43,9 +53,8 @@ struct evd_operation_view evd_operation_view_of(struct evd_call *call, const str
                                       .undoes = operation->undoes,
                                       .undone_by = operation->undone_by,
                                       .refusal = operation->refusal};
-    /* A mapping rewrites only the work that has the mapped option, so these can tell a hidden answer. */
-    if (operation->kind.value == EVD_OPERATION_PUBLICATION && view.result != NULL && call->membership != NULL &&
-        !evd_totals_are_visible(call->membership, EVD_SLOT_FORM, evd_uuid_nil())) {
+    if (rewrites_by_work((enum evd_operation_kind)operation->kind.value) && view.result != NULL &&
+        call->membership != NULL && !evd_totals_are_visible(call->membership, EVD_SLOT_FORM, evd_uuid_nil())) {
         view.result = EVD_CHANGE(call, operation_result, view.result);
         view.result->changed = view.result->deferred = 0;
         view.result->future_studies.count = 0;

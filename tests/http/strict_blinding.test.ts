@@ -519,3 +519,17 @@ test('a hidden Include does not take over a slot that was claimed ahead', async 
   const { study } = await body(ada.post(`${path}/stages/${stage}/next`, { ahead: true }));
   assert.equal((await body(both.decide(ben, study, 'include'))).dependentClaim, 'AtCapacity');
 });
+
+test('the claims that a change of settings releases do not tell a hidden Include', async () => {
+  const results = [];
+  for (const decision of ['include', 'exclude']) {
+    const { review, ada, ben, path, first } = await pair();
+    const { form } = await review.addForm({ target: 1 });
+    const both = await Screening.add(review, { agreement: { mode: 'dual' } }, { name: 'Both', formId: form });
+    await settled(review);
+    await body(both.decide(ben, first, decision));
+    const settings = { body: { baseVersion: 1, clear: ['formId'] } };
+    results.push((await body(ada.finish(`${path}/stages/${both.stage}/settings`, settings))).result);
+  }
+  assert.deepEqual(results[0], results[1]);
+});

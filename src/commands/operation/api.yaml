@@ -49,7 +49,7 @@ types:
   operation_result:
     description: What an operation other than an import has done so far.
     members:
-      changed: Records that its sweeps rewrote. For a publication, this and what it put off are hidden as 0, unless you may see all open work.
+      changed: Records that its sweeps rewrote. For a change of a form, profile or stage, this and what it put off are hidden as 0, unless you may see all open work.
       deferred: Records that the latest pass had to skip, such as locked studies. They are tried again.
       futureStudyIds: The first 100 studies that a sweep put off, because a clock that was ahead dated them in the future. It returns to them when that time has come, but an approval and a search for duplicates skip them. Left out where it would reveal hidden votes.
       impact: "Publication and preview: the work on earlier versions."
