@@ -186,8 +186,9 @@ struct evd_study_update *evd_study_updates_read(struct evd_call *call, const str
     return updates;
 }
 
-/* The decision that changed the entry's outcome; nil for a re-evaluation. */
+/* The decision that changed the entry's outcome; nil for a re-evaluation, a merge or a split. */
 static evd_uuid cause_of(const struct evd_study_update *update, const struct evd_profile_summary *entry) {
+    if (update->study->aliases.count != update->before->aliases.count) return evd_uuid_nil();
     const struct evd_profile_summary *before = evd_screening_find(update->before, entry->profile);
     for (size_t i = 0; i < entry->withdrawals.count; i++) {
         const struct evd_vote *now = &entry->withdrawals.items[i],

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import type { Caller, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { operate } from './support/merging.js';
+import { merge, operate } from './support/merging.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -191,4 +191,21 @@ test('a vote is cancelled if the only other one was withdrawn by an administrato
   await operate(review, `members/${ada.id}/withdraw-work`, { reason: 'Second account' });
   await vote(bea, 'exclude');
   assert.equal((await undo(bea)).staysRated, undefined);
+});
+
+test('an undone vote follows its study into a merge: it stays rated, and her next vote is informed', async () => {
+  const { review, screening, study, ada, bea, vote, undo, percent } = await pair({ consensus: false });
+  await review.addStudies([{ title: 'The same trial' }]);
+  const primary = review.studies.find((id) => id !== study)!;
+  await vote(ada, 'include');
+  await vote(bea, 'exclude');
+  await undo(bea);
+  await merge(review, study, primary);
+  assert.equal(await percent(), '0.00');
+  await verified(review);
+
+  await body(screening.decide(bea, primary, 'include'));
+  assert.equal((await screening.read(bea, primary)).own!.exposureClass, 'informed');
+  assert.equal(await percent(), '0.00');
+  await verified(review);
 });

@@ -123,6 +123,14 @@ static void withdraw_vote(const struct evd_merge *merge, struct evd_profile_summ
     if (counts) EVD_LIST_PUT(merge->arena, entry->votes, current, successor);
 }
 
+/* A withdrawal says that its author has taken part, and may stay rated. One that cancelled a vote says neither. */
+static void offer_withdrawal(const struct evd_merge *merge, struct evd_profile_summary *entry,
+                             const struct evd_vote *withdrawal) {
+    const struct evd_vote *current = evd_screening_withdrawal(entry, withdrawal->reviewer);
+    if (current == NULL || (current->cancels && !withdrawal->cancels))
+        EVD_LIST_PUT(merge->arena, entry->withdrawals, current, withdrawal);
+}
+
 static void store_screening(const struct evd_merge *merge, struct evd_profile_summary *entry,
                             const struct evd_profile *profile) {
     const struct evd_profile_summary *old = evd_screening_find(merge->primary, profile->base.id);
@@ -188,6 +196,8 @@ static void merge_screening(struct evd_merge *merge, const struct evd_profile_su
     struct evd_profile_summary entry = *evd_screening_find(merge->primary, from->profile);
     for (size_t i = 0; i < from->votes.count; i++)
         offer_vote(merge, &entry, profile, &from->votes.items[i]);
+    for (size_t i = 0; i < from->withdrawals.count; i++)
+        offer_withdrawal(merge, &entry, &from->withdrawals.items[i]);
     if (entry.adjudication == NULL) {
         entry.adjudication = from->adjudication;
         entry.adjudicated_inputs = from->adjudicated_inputs;
@@ -203,6 +213,11 @@ static void split_screening(const struct evd_merge *merge, const struct evd_prof
     struct evd_profile_summary entry = *evd_screening_find(merge->primary, from->profile);
     for (size_t i = 0; i < from->votes.count; i++)
         withdraw_vote(merge, &entry, &from->votes.items[i]);
+    for (size_t i = 0; i < from->withdrawals.count; i++) {
+        const struct evd_vote *leaving = &from->withdrawals.items[i],
+                              *current = evd_screening_withdrawal(&entry, leaving->reviewer);
+        if (is_same_vote(current, leaving)) EVD_LIST_PUT(merge->arena, entry.withdrawals, current, NULL);
+    }
     const struct evd_merge_conflict *conflict = entry.merge_conflict;
     entry.merge_conflict = conflict_after_split(merge, &entry, profile);
     bool settled_the_merge = conflict != NULL && entry.merge_conflict == NULL && entry.adjudication != NULL &&
@@ -237,9 +252,11 @@ static struct evd_outcome refuse_size(const struct evd_merge *merge) {
                 merge->resolutions.count <= EVD_LIMIT_SUMMARY_MEMBERS;
     for (size_t i = 0; i < summary->forms.count; i++)
         fits &= summary->forms.items[i].members.count <= EVD_LIMIT_SUMMARY_MEMBERS;
-    for (size_t i = 0; i < summary->profiles.count; i++)
-        fits &= summary->profiles.items[i].votes.count + summary->profiles.items[i].adjudicators.count <=
-                EVD_LIMIT_SUMMARY_MEMBERS;
+    for (size_t i = 0; i < summary->profiles.count; i++) {
+        const struct evd_profile_summary *entry = &summary->profiles.items[i];
+        fits &= entry->votes.count + entry->adjudicators.count <= EVD_LIMIT_SUMMARY_MEMBERS &&
+                entry->withdrawals.count <= EVD_LIMIT_SUMMARY_MEMBERS;
+    }
     return fits ? evd_ok() : evd_size_exceeded(merge->arena, EVD_LIMIT_SUMMARY_MEMBERS, "sessions or votes in a merge");
 }
 

@@ -110,6 +110,39 @@ START_TEST(a_merge_conflict_outlasts_other_merges_and_ends_with_a_decision) {
 }
 END_TEST
 
+/* The first reviewer votes, and takes it back. */
+static void undo(struct evd_study *study, bool cancels) {
+    const struct evd_decision withdrawal = {.base.id = {{study->base.id.bytes[0], 2}},
+                                            .author = {{1}},
+                                            .profile_seq = 1,
+                                            .withdrawn = true,
+                                            .cancels = cancels,
+                                            .stays_rated = !cancels};
+    vote(study, "e");
+    evd_screening_apply(study, &profile, &withdrawal, &arena);
+}
+
+START_TEST(an_undone_vote_counts_as_taking_part_in_the_primary_until_the_split) {
+    enum { NONE, CANCELLED, RATED };
+    evd_arena_init(&arena, EVD_MIB);
+    agreement.mode = evd_name_of(EVD_AGREEMENT_DUAL);
+    for (int own = NONE; own <= RATED; own++)
+        for (int other = NONE; other <= RATED; other++) {
+            struct evd_study studies[] = THREE_STUDIES;
+            if (own != NONE) undo(&studies[0], own == CANCELLED);
+            if (other != NONE) undo(&studies[1], other == CANCELLED);
+            MERGE(1);
+            const struct evd_profile_summary *entry = evd_screening_find(studies, profile.base.id);
+            ck_assert(evd_screening_took_part(entry, (evd_uuid){{1}}) == (own == RATED || other == RATED));
+            ck_assert_uint_eq(entry->withdrawals.count, own != NONE || other != NONE);
+            SPLIT(1);
+            entry = evd_screening_find(studies, profile.base.id);
+            ck_assert(evd_screening_took_part(entry, (evd_uuid){{1}}) == (own == RATED));
+        }
+    evd_arena_done(&arena);
+}
+END_TEST
+
 START_TEST(a_primary_takes_the_further_retrieval_status_until_the_split) {
     enum { NONE, SOUGHT = EVD_RETRIEVAL_SOUGHT, GOT = EVD_RETRIEVAL_RETRIEVED, LOST = EVD_RETRIEVAL_NOT_RETRIEVED };
     static const struct {
@@ -161,5 +194,6 @@ END_TEST
 
 EVD_TEST_MAIN("domain: merge", opposite_outcomes_become_a_conflict_until_the_split,
               a_merge_conflict_outlasts_other_merges_and_ends_with_a_decision,
+              an_undone_vote_counts_as_taking_part_in_the_primary_until_the_split,
               a_primary_takes_the_further_retrieval_status_until_the_split,
               a_split_takes_back_only_what_nobody_changed_and_no_other_alias_has)
