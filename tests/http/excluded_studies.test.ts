@@ -142,3 +142,20 @@ test('a project’s first profile follows another screening only once it says wh
   await idle(review);
   assert.equal(await requirementOf(review, { profileId }), abstracts);
 });
+
+test('a stage’s settings make its profile follow another screening only once it says what Maybes do', async () => {
+  const review = await Review.create(daemon);
+  const post = (path: string, request: object) => posted(review.admin, `${review.path}/${path}`, request);
+  const { id: stage } = await post('stages', { name: 'Full text', profile: SINGLE });
+  const { profileId } = await read(review, `/stages/${stage}`);
+  const { profile: requiresInclude } = await Screening.add(review, SINGLE);
+  const settings = { baseVersion: 1, requiresInclude };
+  const { detail } = await review.admin.refused('Refused', 'POST', `${review.path}/stages/${stage}/settings`, {
+    body: settings,
+  });
+  assert.match(detail, /Maybes alone include a study/);
+
+  const definition = { agreement: { mode: 'single', unsureIsConflict: false } };
+  await post(`profiles/${profileId}/draft`, { baseVersion: 1, definition });
+  await post(`stages/${stage}/settings`, settings);
+});

@@ -18,7 +18,7 @@ import { Screening, body } from './support/screening.js';
 import { onMongoDB, stop, verified } from './support/upgrade.js';
 
 const criteria: Schemas['ProfileDefinitionInput'] = {
-  agreement: { mode: 'dual' },
+  agreement: { mode: 'dual', unsureIsConflict: false },
   exclusionReasons: [{ id: 'animal', label: 'Animal study' }],
 };
 const nested: Schemas['QuestionInput'][] = [

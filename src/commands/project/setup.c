@@ -52,6 +52,7 @@ evd_uuid evd_setup_write_profile(struct evd_call *call, const struct evd_stage *
                                   .base.project_id = call->ids.project,
                                   .name = stage->name,
                                   .agreement = definition->agreement,
+                                  .accepts_maybes = evd_profile_accepts_maybes(given),
                                   .published_seq = 1};
     struct evd_profile_version version = {.base.id = evd_profile_version_id(&profile, 1),
                                           .profile = profile.base.id,

@@ -156,7 +156,7 @@ types:
       reviewers: The number of votes in majority mode.
       consensus: An administrator or reconciler who voted on a study may also adjudicate it.
       reasonsMustMatch: Exclusions that give different reasons are a Conflict.
-      unsureIsConflict: An inclusion whose Includes are all `unsure` is a Conflict. By default true for a stage's own profile if the stage follows another screening, and in CreateProfile for any profile but the project's first. An edit that omits it keeps the published value.
+      unsureIsConflict: An inclusion whose Includes are all `unsure` is a Conflict. By default true for a stage's own profile if the stage follows another screening, and in CreateProfile for any profile but the project's first. An edit that omits it keeps the published value. While it is false only by default, the profile's stages cannot all come to follow another screening.
   exclusion_reason:
     description: A primary reason to exclude a study.
     members: {id: "Unique in the profile. Keep it when the label is reworded, so that earlier votes count under the new label.", subReasons: Offered once this reason is chosen.}

@@ -36,7 +36,7 @@ static void create_derive(struct evd_call *call) {
                                   .name = request->name,
                                   .agreement = definition->agreement,
                                   .draft = definition,
-                                  .is_taken_as_first = is_first && !evd_profile_states_maybe_rule(request->definition)};
+                                  .accepts_maybes = evd_profile_accepts_maybes(request->definition)};
     EVD_INSERT_RECORD(call, profile, &profile);
     evd_receipt_of_record(call, &profile.base);
 }
@@ -75,8 +75,7 @@ static void edit_derive(struct evd_call *call) {
     const bool is_published = profile->published_seq > 0;
     const struct evd_agreement *before = is_published ? profile->agreement : profile->draft->agreement;
     profile->draft = evd_profile_with_maybe_rule(request->definition, before->unsure_is_conflict, evd_call_arena(call));
-    const bool awaits_publication = is_published && profile->draft->agreement->unsure_is_conflict;
-    if (evd_profile_states_maybe_rule(request->definition) && !awaits_publication) profile->is_taken_as_first = false;
+    profile->accepts_maybes |= evd_profile_accepts_maybes(request->definition);
     EVD_REPLACE_RECORD(call, profile, profile);
     evd_receipt_of_record(call, &profile->base);
 }

@@ -6,6 +6,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/domain/screening/ranking.h"
+#include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
@@ -81,6 +82,19 @@ static struct evd_outcome refuse_order(struct evd_call *call, const struct setti
     return evd_size_exceeded(evd_call_arena(call), EVD_RANKED_STAGES, "stages with priority order in a project");
 }
 
+/* A new version would make the `profileVersion` that the caller holds stale, so the caller publishes it. */
+static struct evd_outcome refuse_assumed_maybe_rule(const struct settings_change *change) {
+    if (change->profile == NULL || !evd_profile_assumes_maybes(change->profile) ||
+        !evd_settings_make_later_screening(change->workflow, &change->settings))
+        return evd_ok();
+    struct evd_outcome refusal = evd_refused(
+        EVD_REASON_ADMISSION,
+        EVD_TEXT("Under these criteria, Maybes alone include a study, as at title and abstract. "
+                 "This stage would follow another screening, so first edit the criteria to say what Maybes do."));
+    refusal.advice = "Edit the profile to give `unsureIsConflict`, which is usually true at full text, and publish it.";
+    return refusal;
+}
+
 static struct evd_outcome refuse_bindings(struct evd_call *call, const struct settings_change *change) {
     const struct evd_settings_version *settings = &change->settings;
     if (!evd_uuid_is_nil(settings->form) && change->form == NULL)
@@ -151,19 +165,6 @@ static struct evd_outcome branching_refusal(const struct settings_change *change
                         ? EVD_TEXT("The other stages of these criteria do not all take the same studies.")
                         : EVD_TEXT("The screening stages are not in one order, so none of them is the last."));
     refusal.advice = "Name a profile in `requiresInclude`, or send null to take every study.";
-    return refusal;
-}
-
-/* A new version would make the `profileVersion` that the caller holds stale, so the caller publishes it. */
-static struct evd_outcome refuse_assumed_maybe_rule(const struct settings_change *change) {
-    if (change->profile == NULL || !change->profile->is_taken_as_first ||
-        change->profile->agreement->unsure_is_conflict || change->required == NULL ||
-        evd_workflow_uses_profile(change->workflow, change->settings.profile))
-        return evd_ok();
-    struct evd_outcome refusal = evd_refused(
-        EVD_REASON_ADMISSION, EVD_TEXT("These criteria were created first, so Maybes alone include a study, as at "
-                                       "title and abstract. This stage would follow another screening."));
-    refusal.advice = "Edit the profile to give `unsureIsConflict`, which is usually true at full text, and publish it.";
     return refusal;
 }
 
@@ -313,6 +314,7 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     if (outcome.code == EVD_OK) outcome = refuse_bindings(call, change);
     if (outcome.code == EVD_OK)
         outcome = evd_chain_refuse_gap(call, change->workflow, change->settings.stage, &change->settings);
+    if (outcome.code == EVD_OK) outcome = refuse_assumed_maybe_rule(change);
     if (outcome.code == EVD_OK && changes_checking(request, change->form)) outcome = refuse_checking(call, change);
     return outcome.code == EVD_OK && request->capacity != NULL ? refuse_capacity(call, change) : outcome;
 }

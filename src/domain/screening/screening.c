@@ -116,15 +116,21 @@ bool evd_screening_is_unsure(const struct evd_profile_summary *entry, const stru
     return has_maybe;
 }
 
-bool evd_profile_states_maybe_rule(const struct evd_profile_definition *given) {
-    return given->agreement->unsure_is_conflict || given->agreement->unsure_is_conflict_presence == EVD_GIVEN;
+bool evd_profile_accepts_maybes(const struct evd_profile_definition *given) {
+    return !given->agreement->unsure_is_conflict && given->agreement->unsure_is_conflict_presence == EVD_GIVEN;
+}
+
+bool evd_profile_assumes_maybes(const struct evd_profile *profile) {
+    const bool has_only_draft = profile->published_seq == 0 && profile->draft != NULL;
+    const struct evd_agreement *agreement = has_only_draft ? profile->draft->agreement : profile->agreement;
+    return !agreement->unsure_is_conflict && !profile->accepts_maybes;
 }
 
 struct evd_profile_definition *evd_profile_with_maybe_rule(const struct evd_profile_definition *given, bool is_conflict,
                                                            struct evd_arena *arena) {
     struct evd_profile_definition *definition = evd_arena_copy(arena, given, sizeof *given);
     definition->agreement = evd_arena_copy(arena, given->agreement, sizeof *given->agreement);
-    if (!evd_profile_states_maybe_rule(given)) definition->agreement->unsure_is_conflict = is_conflict;
+    if (!evd_profile_accepts_maybes(given)) definition->agreement->unsure_is_conflict |= is_conflict;
     return definition;
 }
 

@@ -4,7 +4,8 @@ import { activate } from '../support/activation.js';
 import type { Schemas } from '../support/caller.js';
 import { BOTH, openForm, SECOND_ONLY } from '../support/open_form.js';
 import { posted, read } from '../support/publishing.js';
-import { body } from '../support/screening.js';
+import { Review } from '../support/review.js';
+import { body, Screening } from '../support/screening.js';
 import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 import { labels } from '../support/versions.js';
 
@@ -97,5 +98,19 @@ testUpgrade(
     }
     assert.deepEqual(await stepsTo(later), []);
     assert.deepEqual(await stepsTo(await save('Third')), ['software']);
+  },
+);
+
+testUpgrade(
+  'a profile that never said what Maybes do is refused after another screening',
+  { from: ['0.9.0'] },
+  async ({ daemon }) => {
+    const review = await Review.create(daemon);
+    const single = { agreement: { mode: 'single' } } as const;
+    const [fullTexts, abstracts] = [await Screening.add(review, single), await Screening.add(review, single)];
+    await upgrade(daemon);
+    const settings = { body: { baseVersion: 1, requiresInclude: abstracts.profile } };
+    const { detail } = await review.admin.refused('Refused', 'POST', `${fullTexts.path}/settings`, settings);
+    assert.match(detail, /Maybes alone include a study/);
   },
 );

@@ -101,7 +101,7 @@ export function reviewSetup(plan: Plan): Schemas['SetupRequest'] {
   const { reviewers, consensus } = team;
   const profile = (isFullText: boolean): Schemas['ProfileDefinitionInput'] => ({
     criteria: criteria || undefined,
-    agreement: { mode: reviewers === 1 ? 'single' : 'dual', consensus, unsureIsConflict: isFullText },
+    agreement: { mode: reviewers === 1 ? 'single' : 'dual', consensus },
     exclusionReasons: reasonsOf(templates, scope),
     reasonRequired: isFullText,
   });

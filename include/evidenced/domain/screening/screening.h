@@ -114,8 +114,11 @@ struct evd_outcome evd_decision_check(const struct evd_decision *decision,
                                       const struct evd_profile_definition *definition, const char *pointer,
                                       struct evd_arena *arena);
 
-/** Does a request's definition give `unsureIsConflict`? */
-bool evd_profile_states_maybe_rule(const struct evd_profile_definition *given);
+/** Does a request's definition give `unsureIsConflict` as false? */
+bool evd_profile_accepts_maybes(const struct evd_profile_definition *given);
+
+/** Do Maybes alone include a study under this profile, although no request has said so? */
+bool evd_profile_assumes_maybes(const struct evd_profile *profile);
 
 /** A copy of a request's definition, with `is_conflict` for an omitted `unsureIsConflict`. Borrows its texts. */
 struct evd_profile_definition *evd_profile_with_maybe_rule(const struct evd_profile_definition *given, bool is_conflict,

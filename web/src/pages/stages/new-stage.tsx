@@ -25,8 +25,7 @@ export function NewStagePage() {
   async function create(data: FormData) {
     const name = textOf(data, 'name');
     const requiresInclude = source || null;
-    const agreement = { ...agreementOf(size), unsureIsConflict: Boolean(requiresInclude) };
-    const work = formId ? { formId } : { profile: { agreement } };
+    const work = formId ? { formId } : { profile: { agreement: agreementOf(size) } };
     const { id } = await api.post('/stages', {}, { name, ...work, requiresInclude }, { resultPage: link('stages') });
     navigate(link('stages', id));
   }
