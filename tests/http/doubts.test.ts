@@ -147,6 +147,49 @@ test('-99 in a form’s own column is loaded if it is a real number', async () =
   assert.equal(parseRecords(await exported(review, 'answers.csv'))[0]!['change'], '-99');
 });
 
+async function loadedForm(questions: Schemas['QuestionInput'][]) {
+  const review = await Review.create(daemon);
+  await review.addForm({ target: 1 }, questions);
+  await review.addStudies([{ title: 'Lund' }, { title: 'Berg' }]);
+  const external = await External.ofForm(review);
+  async function adopted(file: string, ...columns: string[]): Promise<string[]> {
+    await external.adopt();
+    return parseRecords(await exported(review, file))
+      .map((row) => columns.map((column) => row[column]).join(' '))
+      .sort();
+  }
+  return { external, adopted, reviewer: `reviewer=${review.admin.id}` };
+}
+
+test('-99 in a series is a question, and its point or its error is left out', async () => {
+  const { external, adopted, reviewer } = await loadedForm([{ id: 'pain', label: 'Pain', kind: 'series' }]);
+  const lines = ['title,pain', 'Lund,1 5 0.4; 2 -99 0.3; 3 4 -99', 'Berg,1 -99'];
+  assert.deepEqual(await external.questions(lines, reviewer), [CODE]);
+  await external.load(lines, reviewer, `answer=${CODE}=missing`);
+  assert.deepEqual(await adopted('series.csv', 'series/time', 'series/average', 'series/error'), ['1 5 0.4', '3 4 ']);
+});
+
+test('-99 in a mapped tag is a question, also before missing studies are imported', async () => {
+  const { external, adopted, reviewer } = await loadedForm([{ id: 'age', label: 'Age', kind: 'decimal' }]);
+  const record = (title: string, age: string) => ['TY  - JOUR', `TI  - ${title}`, `C1  - ${age}`, 'ER  - '];
+  const [lines, column] = [[...record('Lund', '54.5'), ...record('Berg', '-99')], 'column=C1=question:age'];
+  assert.deepEqual(await external.questions(lines, reviewer, column), [CODE]);
+  assert.deepEqual(await external.questions(lines, reviewer, column, 'importMissing=true'), [CODE]);
+  await external.load(lines, reviewer, column, `answer=${CODE}=missing`);
+  assert.deepEqual(await adopted('answers.csv', 'age'), ['54.5']);
+});
+
+test('999 is asked about in each column', async () => {
+  const { external, adopted, reviewer } = await loadedForm([
+    { id: 'age', label: 'Age', kind: 'decimal' },
+    { id: 'size', label: 'Size', kind: 'integer' },
+  ]);
+  const lines = ['title,age,size', 'Lund,54.5,40', 'Berg,999,999'];
+  assert.deepEqual(await external.questions(lines, reviewer), ['code:999:2', 'code:999:3']);
+  await external.load(lines, reviewer, 'answer=code:999=missing', 'answer=code:999:3=number');
+  assert.deepEqual(await adopted('answers.csv', 'age', 'size'), [' 999', '54.5 40']);
+});
+
 test('a study that is imported without one side is a finding', async () => {
   for (const sheet of [SHEET, SHEET.replace('-99,2,45,5.5', '4.7,2,45,-99')]) {
     const made = await importFile(daemon, sheet, { [CODE]: 'missing', unreadable: 'skip' });

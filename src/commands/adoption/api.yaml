@@ -17,7 +17,7 @@ operations:
       | Question | Cell |
       |---|---|
       | boolean | yes, true, 1; no, false, 0 |
-      | integer, decimal | A decimal `1,500` or an integer `1.500` is refused, unless the file's other decimals all have commas. A number such as -99 that is unlike the rest of its column is an `openQuestion` |
+      | integer, decimal | A decimal `1,500` or an integer `1.500` is refused, unless the file's other decimals all have commas. A number such as -99 that is unlike the rest of its column is an `openQuestion`, also in a series |
       | date | `2026-03-01`, `1.3.2026`, `25/3/2026`, `25 March 2026` or an XLSX date. `1/3/2026` and two-digit years are refused |
       | choice, multichoice, reference | Option ids or labels, or instances' names, separated by `;` |
       | unit | The instance's name. Each instance has its own row, with the answers that belong to it |

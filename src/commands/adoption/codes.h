@@ -1,4 +1,4 @@
-/* Codes for missing values, such as -99, in a table that is loaded by the form's own columns. */
+/* Codes for missing values, such as -99, in the columns or tags that answer a form's own questions. */
 #ifndef EVIDENCED_SRC_COMMANDS_ADOPTION_CODES_H
 #define EVIDENCED_SRC_COMMANDS_ADOPTION_CODES_H
 
@@ -7,12 +7,14 @@
 struct evd_load;
 
 /**
- * Reads the whole table, if a column answers a numeric question, and sets the load's `codes`. ValidationFailed with an
- * `openQuestion` for each doubtful code that the request does not explain.
+ * Reads the whole file, if a column answers with a number or a series, and sets the load's `codes`. ValidationFailed
+ * with an `openQuestion` for each doubtful code that the request does not explain.
  */
 struct evd_outcome evd_load_codes_read(struct evd_load *load);
 
-/** Has the request said that this cell stands for a missing value? */
-bool evd_load_code_is_missing(const struct evd_load *load, size_t column, struct evd_text cell);
+/** A trimmed cell without the numbers that stand for a missing value, as the request has said. Shorter if it had any.
+ */
+struct evd_text evd_load_cell_without_codes(const struct evd_load *load, size_t column, struct evd_text cell,
+                                            struct evd_arena *arena);
 
 #endif

@@ -276,16 +276,15 @@ static void parse_answers(const struct parser *parser, size_t first) {
         if (columns.items[at].target != EVD_LOAD_QUESTION || cell_at(parser, at).size_bytes == 0 ||
             !evd_uuid_equal(columns.items[at].reviewer, columns.items[first].reviewer))
             continue;
-        if (evd_load_code_is_missing(parser->load, at, cell_at(parser, at))) {
+        const struct evd_text cell = evd_load_cell_without_codes(parser->load, at, cell_at(parser, at), parser->arena);
+        if (cell.size_bytes < cell_at(parser, at).size_bytes)
             report_omission(parser, "Numbers left out, because they stand for a missing value");
-            continue;
-        }
+        if (cell.size_bytes == 0) continue;
         positions[cells.count] = at;
         const struct evd_question *question = evd_definition_question(cells.definition, columns.items[at].question);
         bool is_code = question->kind.value == EVD_QUESTION_INTEGER || question->kind.value == EVD_QUESTION_BOOLEAN ||
                        question->options.count > 0;
-        struct evd_text text =
-            number_at(parser, at, is_code ? code_at(parser, at) : cell_at(parser, at), question->kind.value);
+        struct evd_text text = number_at(parser, at, is_code ? code_at(parser, at) : cell, question->kind.value);
         items[cells.count++] = (struct evd_cell){question, copy_text(parser, at, text, EVD_ANSWER_TEXT_BYTES)};
     }
     const struct evd_cell listed = evd_cells_listed_outcome(&cells);

@@ -87,6 +87,32 @@ static bool is_table(const struct evd_references *reader) {
     return reader == NULL || evd_cell_is(evd_text_from(evd_references_summary(reader).format), "csv;tsv;xlsx");
 }
 
+/* The last column holds the record's notes, and is no tag. */
+static void want_tags(struct evd_reference_options *options, struct evd_load_columns columns, struct evd_arena *arena) {
+    struct evd_text *tags = EVD_NEW_ARRAY(arena, struct evd_text, columns.count - 1);
+    for (size_t i = 0; i + 1 < columns.count; i++)
+        tags[i] = columns.items[i].name;
+    options->labels = tags;
+    options->label_count = columns.count - 1;
+}
+
+struct evd_references *evd_load_open_tags_again(const struct evd_load *load, struct evd_load_columns columns) {
+    struct evd_arena *arenas = load->call->parts.arenas;
+    struct evd_reference_options options = load->references.options;
+    struct evd_table_refusal refusal; /* the first reader reports it */
+    struct evd_references *reader = NULL;
+    want_tags(&options, columns, load->call->arena);
+    const bool is_open = evd_references_open(evd_call_file(load->call), &options, &arenas[EVD_LOAD_FINDER_ARENA],
+                                             &arenas[EVD_BULK_ROW_ARENA], &reader, &refusal);
+    return is_open && !is_table(reader) ? reader : NULL;
+}
+
+struct evd_text evd_load_tag_of(const struct evd_reference_row *record, struct evd_text tag) {
+    for (size_t i = record->label_count; i-- > 0;)
+        if (evd_text_equal(record->labels[i].name, tag)) return record->labels[i].value;
+    return EVD_TEXT("");
+}
+
 static bool open_references(struct evd_load *load, struct evd_table_refusal *refusal) {
     struct evd_arena *arenas = load->call->parts.arenas;
     return evd_references_open(evd_call_file(load->call), &load->references.options, &arenas[EVD_BULK_READER_ARENA],
@@ -172,12 +198,7 @@ void evd_load_reopen(struct evd_call *call, struct evd_bulk_file *file) {
         return;
     }
     load->columns = evd_load_columns_of_tags(call);
-    size_t count = load->columns.count - 1;
-    struct evd_text *tags = EVD_NEW_ARRAY(call->arena, struct evd_text, count);
-    for (size_t i = 0; i < count; i++)
-        tags[i] = load->columns.items[i].name;
-    references->options.labels = tags;
-    references->options.label_count = count;
+    want_tags(&references->options, load->columns, call->arena);
     file->table = NULL;
     file->report.ignored_columns.count = 0;
     evd_arena_reset(&arenas[EVD_BULK_READER_ARENA]);
@@ -186,6 +207,7 @@ void evd_load_reopen(struct evd_call *call, struct evd_bulk_file *file) {
     } else if (!is_table(references->reader)) {
         evd_load_columns_use_notes(call, load->columns);
         file->refusal = evd_load_columns_check(call, load->form, load->columns);
+        if (file->refusal.code == EVD_OK) file->refusal = evd_load_codes_read(load);
     }
 }
 
@@ -196,10 +218,7 @@ static enum evd_table_next next_record(struct evd_load *load, struct evd_table_r
     enum evd_references_next next = evd_references_next(load->references.reader, record, refusal);
     if (next != EVD_REFERENCES_ROW) return next == EVD_REFERENCES_END ? EVD_TABLE_END : EVD_TABLE_REFUSED;
     for (size_t at = 0; at < tags; at++) {
-        load->cells[at].text = EVD_TEXT("");
-        for (size_t i = 0; i < record->label_count; i++)
-            if (evd_text_equal(record->labels[i].name, load->columns.items[at].name))
-                load->cells[at].text = record->labels[i].value;
+        load->cells[at].text = evd_load_tag_of(record, load->columns.items[at].name);
         load->has_tag[at] |= load->cells[at].text.size_bytes > 0;
     }
     load->cells[tags].text = record->notes;

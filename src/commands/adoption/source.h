@@ -56,6 +56,12 @@ void evd_load_assign_columns(struct evd_load *load);
 /** Another reader of the file as a table, at its first row. NULL if the file is no such table. */
 struct evd_table *evd_load_open_table_again(const struct evd_load *load);
 
+/** Another reader of a reference file that is no table, or NULL. `columns` come from evd_load_columns_of_tags. */
+struct evd_references *evd_load_open_tags_again(const struct evd_load *load, struct evd_load_columns columns);
+
+/** The value of a mapped tag. Empty if the record lacks it. */
+struct evd_text evd_load_tag_of(const struct evd_reference_row *record, struct evd_text tag);
+
 /** The decimal mark that the table's answers to decimal questions show. The first call reads the whole table. */
 enum evd_decimal_mark evd_load_decimal_mark(struct evd_load *load);
 

@@ -12,8 +12,7 @@
 
 enum { LIST_ITEMS = 500 };
 
-/* Removes the text up to the next separator from *rest, and returns it trimmed. */
-static struct evd_text next_part(struct evd_text *rest, char separator) {
+struct evd_text evd_cell_next_part(struct evd_text *rest, char separator) {
     const char *end = memchr(rest->bytes, separator, rest->size_bytes);
     struct evd_text part = {rest->bytes, end == NULL ? rest->size_bytes : (size_t)(end - rest->bytes)};
     size_t used = part.size_bytes + (end != NULL);
@@ -23,7 +22,7 @@ static struct evd_text next_part(struct evd_text *rest, char separator) {
 
 bool evd_cell_is(struct evd_text text, const char *words) {
     for (struct evd_text rest = evd_text_from(words); rest.size_bytes > 0;)
-        if (evd_text_equal_ignoring_case(next_part(&rest, ';'), text)) return true;
+        if (evd_text_equal_ignoring_case(evd_cell_next_part(&rest, ';'), text)) return true;
     return false;
 }
 
@@ -72,7 +71,7 @@ static struct evd_texts list_of(struct evd_cell cell, struct evd_errors *errors)
     }
     struct evd_texts list = {EVD_NEW_ARRAY(errors->arena, struct evd_text, capacity), 0};
     while (cell.text.size_bytes > 0) {
-        struct evd_text part = next_part(&cell.text, separator);
+        struct evd_text part = evd_cell_next_part(&cell.text, separator);
         if (part.size_bytes > 0) list.items[list.count++] = option_id(cell.question, part, errors->arena);
     }
     return list;
@@ -108,8 +107,8 @@ static struct evd_text row_identity(const struct evd_cells *row, const struct ev
 
 /* The console names every such row "Result". One that a sheet names so, or after its arm, is that arm's row. */
 static bool is_arm_row(struct evd_cell cell, struct evd_text identity) {
-    return identity.size_bytes > 0 &&
-           (evd_cell_is(cell.text, ROW_NAME) || evd_text_equal_ignoring_case(cell.text, next_part(&identity, '\n')));
+    return identity.size_bytes > 0 && (evd_cell_is(cell.text, ROW_NAME) ||
+                                       evd_text_equal_ignoring_case(cell.text, evd_cell_next_part(&identity, '\n')));
 }
 
 static void path_add(const struct evd_cells *row, struct path *path, struct evd_cell cell, struct evd_arena *arena) {
@@ -177,8 +176,8 @@ static struct evd_answer_value series_of(struct evd_cell cell, struct evd_errors
     struct evd_texts list = list_of(cell, errors);
     struct evd_answer_point *points = EVD_NEW_ARRAY(errors->arena, struct evd_answer_point, list.count);
     for (size_t i = 0; i < list.count; i++) {
-        points[i].time = number_of(next_part(&list.items[i], ' '), false, errors).text;
-        points[i].average = number_of(next_part(&list.items[i], ' '), false, errors).text;
+        points[i].time = number_of(evd_cell_next_part(&list.items[i], ' '), false, errors).text;
+        points[i].average = number_of(evd_cell_next_part(&list.items[i], ' '), false, errors).text;
         struct evd_text rest = list.items[i];
         if (rest.size_bytes == 0) continue;
         /* Spaces separate a point's numbers, so they group no digits. */

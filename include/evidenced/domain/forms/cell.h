@@ -24,6 +24,9 @@ struct evd_cell_answers {
 /** Is the text one of the words, which are separated by semicolons? Ignores case. */
 bool evd_cell_is(struct evd_text text, const char *words);
 
+/** Removes the text up to the next separator from *rest, and returns it trimmed. */
+struct evd_text evd_cell_next_part(struct evd_text *rest, char separator);
+
 /**
  * The cell that the row implies for the review's list of outcomes: the listed outcome of its outcome's name, or else
  * the option for any other. The console answers that as it adds an outcome. Without a question if none is implied.

@@ -21,20 +21,33 @@ static struct evd_number_extent extent_of(const struct evd_sheet_reader *reader,
     return extent;
 }
 
+static bool is_answered(const struct evd_sheet_reader *reader, struct evd_text id) {
+    for (size_t i = 0; i < reader->file->choice_count; i++)
+        if (evd_text_equal_ignoring_case(strip(reader->file->choices[i].id), id)) return true;
+    return false;
+}
+
+/* 999 can be a size in one column and a code in the next, so each is asked about, unless an answer names no column. */
+static struct evd_text question_id(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                                   const struct evd_sheet_column *column, int64_t code) {
+    const struct evd_text general = evd_text_print(reader->arena, "code:%lld", (long long)code);
+    if (evd_missing_code_is_rare(code)) return general;
+    const struct evd_text own =
+        evd_text_print(reader->arena, "%s:" EVD_TEXT_FMT "%s%zu", general.bytes, EVD_TEXT_ARG(sheet->name),
+                       sheet->name.size_bytes > 0 ? ":" : "", column->index + 1);
+    return is_answered(reader, general) && !is_answered(reader, own) ? general : own;
+}
+
 static bool stands_for_nothing(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                const struct evd_sheet_column *column, int64_t code, struct evd_number_extent others) {
     static struct evd_imported_option options[] = {OPTION("missing", "A missing value"),
                                                    OPTION("number", "A real number")};
-    char name[sizeof "code:-9223372036854775808"];
-    (void)snprintf(name, sizeof name, "code:%lld", (long long)code);
-    const struct evd_text id = evd_text_from(name), *asked = evd_sheet_asked(reader, id);
+    const struct evd_text id = question_id(reader, place->sheet, column, code), *asked = evd_sheet_asked(reader, id);
     if (asked != NULL && evd_missing_code_is_rare(code)) return equals(*asked, "missing");
     if (!evd_missing_code_is_doubtful(code, others)) return false;
     if (asked != NULL) return equals(*asked, "missing");
-    const struct evd_imported_question question = {.id = evd_text_copy(reader->arena, id),
-                                                   DOUBT(options, 1),
-                                                   .proposal = evd_missing_code_is_rare(code) ? options[0].value
-                                                                                              : EVD_TEXT("")};
+    const struct evd_imported_question question = {
+        .id = id, DOUBT(options, 1), .proposal = evd_missing_code_is_rare(code) ? options[0].value : EVD_TEXT("")};
     const struct evd_text answer =
         evd_sheet_ask_at(reader, place->sheet, place->row, column, question,
                          ": %lld is unlike the column’s other numbers. What is it?", (long long)code);

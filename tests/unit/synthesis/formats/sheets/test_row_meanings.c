@@ -293,7 +293,9 @@ START_TEST(codes_marks_and_repeated_people_are_doubts) {
     static const struct example doubts[] = {
         {MEANS "\nA,-99,4,9,2,5,9\nB,1,6,9,2,5,9", LOWER "|scales=MD", "code:-99=missing"},
         {MEANS "\nA,-9,4,9,2,5,9\nB,-7,6,9,2,5,9", LOWER "|scales=MD", ""},
-        {COUNTS "\nA,1,999,2,9\nB,1,9,3,9", LOWER, "code:999"},
+        {COUNTS "\nA,1,999,2,9\nB,1,9,3,9", LOWER, "code:999:3"},
+        {COUNTS "\nA,1,999,2,9\nB,1,9,3,999", LOWER "|code:999:3=missing", "code:999:5"},
+        {COUNTS "\nA,1,999,2,9\nB,1,9,3,999", LOWER "|code:999=missing", ""},
         {COUNTS "\nA,1,999,2,990\nB,1,800,3,810", LOWER, ""},
         {COUNTS "\nA,1*,9,2,9", LOWER, "marks=ignore"},
         {COUNTS "\nA,1,9,2,8\nA,5,9,2,8", LOWER, "sharedControl"},
