@@ -79,6 +79,14 @@ for (const repeats of ['effects', 'studies'])
     assert.deepEqual(differences.map((each) => Number(each).toFixed(1)).sort(), ['0.3', '1.7']);
   });
 
+test('a description that matches by chance leaves the pairs to the order', async () => {
+  const rows = ['x,Training,12,2,20', 'y,Training,24,2,20', 'y,Control,10,2,20', 'x,Control,20,2,20'];
+  const file = `Study,Room,Group,Mean,SD,N\n${rows.map((row) => `Moe 2019,${row}\n`).join('')}`;
+  const answers = { ...DESCRIBED, scales: 'MD', repeats: 'effects', describedPairs: 'chance', pairing: 'order' };
+  const { first } = await describedImport(daemon, file, answers);
+  assert.deepEqual(first.rows.map(({ estimate }) => Number(estimate)).sort(), [2, 4]);
+});
+
 test('the first result is the first that has its control', async () => {
   const file = TASKS.replace('Moe 2019,memory,Control,9.1,2.8,52\n', '');
   const { first } = await describedImport(daemon, file, { ...DESCRIBED, repeats: 'first' });

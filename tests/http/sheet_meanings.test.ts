@@ -79,8 +79,12 @@ const FILES: Record<string, Case> = {
   'divided-control.csv': { answers: { scales: 'MD' } },
   'proportion-and-size.csv': { answers: { proportion: 'fraction' } },
   'effect-and-sizes.csv': {},
-  'task-pairs-the-arms.csv': { answers: { 'column:2': 'characteristic', scales: 'SMD', repeats: 'effects' } },
-  'first-task-of-each-arm.csv': { answers: { 'column:2': 'characteristic', scales: 'SMD', repeats: 'first' } },
+  'task-pairs-the-arms.csv': {
+    answers: { 'column:2': 'characteristic', scales: 'SMD', repeats: 'effects', describedPairs: 'pairs' },
+  },
+  'first-task-of-each-arm.csv': {
+    answers: { 'column:2': 'characteristic', scales: 'SMD', repeats: 'first', describedPairs: 'pairs' },
+  },
   'tidy.csv': {},
 };
 

@@ -292,7 +292,7 @@ struct evd_sheet_arm_row {
     size_t arm;   /* equal for those of one arm in one group. Both are below the number of rows */
 };
 
-/** By the index of the sheet's rows: the `pair` of their place. */
+/** By the index of the sheet's rows: the `pair` of their place. NULL if a person says that no column pairs. */
 const size_t *evd_sheet_find_pairs(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                                    const struct evd_sheet_arm_row *rows, size_t count);
 

@@ -11,6 +11,8 @@
  * not. A column with few values can reach that share by chance, so one that is not the best only splits the groups in
  * which the best leave an arm two rows of one pair. Pair 1 is the first of those with the most arms, because it is the
  * one that "take the first" keeps.
+ *
+ * Even the best column may match by chance. So where it pairs rows differently from their order, a person confirms it.
  */
 #include "evidenced/base/array.h"
 #include "evidenced/base/ascii.h"
@@ -152,6 +154,37 @@ static const size_t *number_pairs(const struct search *search, const struct evd_
     return pairs;
 }
 
+/* A row whose pair has another position among the rows of another arm. NULL if the order gives the same pairs. */
+static const struct evd_sheet_row *find_reordered(const struct search *search) {
+    struct evd_arena *arena = search->reader->arena;
+    size_t *turns = EVD_NEW_ARRAY(arena, size_t, search->count),
+           *first_turns = EVD_NEW_ARRAY(arena, size_t, search->key_count + 1);
+    struct evd_sheet_names seen = {};
+    for (size_t i = 0; i < search->count; i++) {
+        const size_t key = search->keys[i], turn = ++turns[search->rows[i].arm], numbers[] = {key, search->rows[i].arm};
+        size_t *first = evd_sheet_numbered_position(search->reader, &seen, numbers, EVD_COUNT_OF(numbers), NULL, 0);
+        if (key == 0 || *first != EVD_IMPORTED_NONE) continue;
+        *first = i;
+        if (first_turns[key] == 0) first_turns[key] = turn;
+        if (first_turns[key] != turn) return search->rows[i].row;
+    }
+    return NULL;
+}
+
+static bool is_by_chance(const struct search *search, const struct evd_result_sheet *sheet,
+                         const struct evd_sheet_column *column) {
+    static struct evd_imported_option options[] = {OPTION("pairs", "Yes, rows with the same value belong together"),
+                                                   OPTION("chance", "No, the values match by chance")};
+    const struct evd_sheet_row *row = find_reordered(search);
+    if (row == NULL) return false;
+    const struct evd_imported_question question = {
+        .id = evd_sheet_question_id(search->reader, "describedPairs", sheet->name), DOUBT(options, 0)};
+    return equals(evd_sheet_ask_at(search->reader, sheet, row, column, question,
+                                   ": this column pairs the rows of two arms in another order than they stand in. "
+                                   "Does it say which are compared?"),
+                  "chance");
+}
+
 const size_t *evd_sheet_find_pairs(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                                    const struct evd_sheet_arm_row *rows, size_t count) {
     struct search search = {.reader = reader,
@@ -162,14 +195,17 @@ const size_t *evd_sheet_find_pairs(struct evd_sheet_reader *reader, const struct
                             .is_paired = EVD_NEW_ARRAY(reader->arena, bool, count),
                             .keys = EVD_NEW_ARRAY(reader->arena, size_t, count)};
     double *shares = EVD_NEW_ARRAY(reader->arena, double, sheet->column_count), best = 0;
+    const struct evd_sheet_column *best_column = NULL;
     for (size_t i = 0; i < sheet->column_count && count > 0; i++) {
         shares[i] = try_column(&search, &sheet->columns[i]);
-        if (shares[i] > best) best = shares[i];
+        if (shares[i] <= best) continue;
+        best = shares[i];
+        best_column = &sheet->columns[i];
     }
     for (size_t i = 0; i < sheet->column_count; i++)
         if (shares[i] > 0 && shares[i] >= best) pair_by(&search, &sheet->columns[i], NULL);
     const bool *is_open = best > 0 ? find_open_groups(&search) : NULL;
     for (size_t i = 0; i < sheet->column_count; i++)
         if (shares[i] > 0 && shares[i] < best) pair_by(&search, &sheet->columns[i], is_open);
-    return number_pairs(&search, sheet);
+    return is_by_chance(&search, sheet, best_column) ? NULL : number_pairs(&search, sheet);
 }

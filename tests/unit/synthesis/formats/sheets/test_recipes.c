@@ -194,6 +194,20 @@ static bool has_doubt(struct example example, const char *id) {
     return is_found;
 }
 
+START_TEST(a_description_that_pairs_rows_against_their_order_is_a_doubt) {
+#define DESCRIBED_ARM_ROWS                                                                                             \
+    "[{'slots':{'study':'A'},'arms':[{'arm':'B','events':'C','participants':'D'}],'repeats':'effects'}]"
+#define CROSSED  "Study,Arm,Events,N,Room\nA,Drug,1,9,x\nA,Drug,2,9,y\nA,Sham,3,9,y\nA,Sham,4,9,x"
+#define IN_ORDER "Study,Arm,Events,N,Room\nA,Drug,1,9,x\nA,Drug,2,9,y\nA,Sham,3,9,x\nA,Sham,4,9,y"
+    ck_assert(has_doubt((struct example){.file = CROSSED, .recipes = DESCRIBED_ARM_ROWS}, "describedPairs"));
+    ck_assert(!has_doubt((struct example){.file = IN_ORDER, .recipes = DESCRIBED_ARM_ROWS}, "describedPairs"));
+    EXPECT_ALL(EXAMPLE(CROSSED, DESCRIBED_ARM_ROWS,
+                       "A: Pain at Effect 1 events Drug n=9 1 Room=x; Pain at Effect 2 events Drug n=9 2 Room=y; "
+                       "Pain at Effect 1 events Sham* n=9 3 Room=y; Pain at Effect 2 events Sham* n=9 4 Room=x;\n",
+                       .answers = "describedPairs=chance|pairing=order"));
+}
+END_TEST
+
 START_TEST(one_column_of_sizes_may_count_the_same_participants_twice) {
 #define BEFORE_AND_AFTER "p,q,r,s,t,u,v\nA,5,1,7,2,9,9"
 #define SIZES(control)                                                                                                 \
@@ -545,6 +559,7 @@ EVD_TEST_MAIN("formats: recipes", estimates_are_of_the_arms_whose_control_was_an
               cells_and_spreads_are_what_the_recipe_says, an_estimate_has_the_measure_of_its_recipe,
               effects_keep_their_arms_and_get_numbers,
               effects_with_a_row_for_each_arm_pair_by_their_names_or_by_an_order_that_is_confirmed,
+              a_description_that_pairs_rows_against_their_order_is_a_doubt,
               one_column_of_sizes_may_count_the_same_participants_twice, a_ratio_beside_means_may_be_of_means,
               an_order_pairs_only_arms_with_equally_many_results, sizes_that_add_up_beside_other_means_are_no_total,
               every_proposed_recipe_can_be_sent_back, a_row_shares_the_first_parts_of_a_name_with_the_row_above,
