@@ -68,6 +68,7 @@ const MOVED_MARK = { 'arm=1/control': true, 'arm=2/control': false };
 for (const [drug, what, marks] of [
   ['Drug', 'without', {}],
   ['Drug', 'with', MOVED_MARK],
+  ['Drug 10 mg', 'without', {}],
   ['Drug 10 mg', 'with', MOVED_MARK],
 ] as const)
   test(`an exchange of “${drug}” and “Placebo” follows the names, ${what} the control mark`, async () => {

@@ -86,7 +86,10 @@ static void add_arm(struct evd_sha256_running *running, const struct evd_form_da
     for (size_t i = 0; i < arm.identity.count; i++) {
         add_text(running, arm.identity.names[i].term.name);
         evd_sha256_add(running, &arm.identity.names[i].since_ms, sizeof(int64_t));
-        evd_sha256_add(running, &arm.identity.names[i].is_exchanged, sizeof(bool));
+        const struct evd_uuids exchanged = arm.identity.names[i].exchanged;
+        evd_sha256_add(running, &exchanged.count, sizeof exchanged.count);
+        for (size_t at = 0; at < exchanged.count; at++)
+            evd_sha256_add(running, &exchanged.items[at], sizeof(evd_uuid));
     }
     add_traits(running, arm.traits, form->moderator_count);
     arm.identity.names = NULL;

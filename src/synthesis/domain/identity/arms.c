@@ -4,18 +4,44 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
 
-/* Did another arm give up this name in the same publication, and take the one before it? */
-static bool is_exchanged(const struct evd_elements *elements, const struct evd_element *arm,
-                         const struct evd_arm_label *own) {
+/* One of an arm's labels, which are listed from the present one back. */
+struct held_name {
+    const struct evd_element *arm;
+    size_t at;
+};
+
+/* The other arm that gave up this name in the same publication, and took the one before it. Its `arm` may be NULL. */
+static struct held_name exchanged_from(const struct evd_elements *elements, struct held_name name) {
+    const struct evd_element *arm = name.arm;
+    const struct evd_arm_label *own = &arm->identity->arm_labels.items[name.at];
+    if (arm->question->kind != EVD_QUESTION_UNIT || name.at + 1 == arm->identity->arm_labels.count)
+        return (struct held_name){0};
     for (const struct evd_element *other = elements->items; other < elements->items + elements->count; other++) {
         if (other == arm || other->parent != arm->parent || other->identity == NULL) continue;
         const struct evd_arm_label *labels = other->identity->arm_labels.items;
         for (size_t i = 1; i < other->identity->arm_labels.count; i++)
             if (labels[i - 1].since == own->since && evd_text_equal_ignoring_case(labels[i].name, own[0].name) &&
                 evd_text_equal_ignoring_case(labels[i - 1].name, own[1].name))
-                return true;
+                return (struct held_name){other, i};
     }
-    return false;
+    return (struct held_name){0};
+}
+
+/* A name that nobody has sorted means what the names before it meant, so follow it back through renames and exchanges.
+ */
+static struct evd_uuids exchanged_keys(const struct evd_elements *elements, struct held_name name,
+                                       struct evd_arena *arena, struct evd_arena *scratch) {
+    enum { MOST_STEPS = 32 }; /* stored labels with equal times could lead in a circle */
+    struct evd_uuids keys = {0};
+    name = exchanged_from(elements, name);
+    for (size_t step = 0; step < MOST_STEPS && name.arm != NULL && name.at < name.arm->identity->arm_labels.count;
+         step++) {
+        const evd_uuid key = evd_term_of(name.arm->identity->arm_labels.items[name.at].name, scratch).key;
+        if (!evd_uuids_contain(keys, key)) EVD_LIST_PUT(arena, keys, NULL, &key);
+        const struct held_name earlier = exchanged_from(elements, name);
+        name = earlier.arm != NULL ? earlier : (struct held_name){name.arm, name.at + 1};
+    }
+    return keys;
 }
 
 struct evd_arm_identity evd_arm_identity_of(const struct evd_elements *elements, const struct evd_element *arm,
@@ -26,8 +52,7 @@ struct evd_arm_identity evd_arm_identity_of(const struct evd_elements *elements,
     for (size_t i = 0; i < own.count; i++) {
         const struct evd_arm_label *label = &arm->identity->arm_labels.items[i];
         own.names[i] = (struct evd_arm_name){.term = evd_term_of(label->name, scratch), .since_ms = label->since};
-        own.names[i].is_exchanged =
-            arm->question->kind == EVD_QUESTION_UNIT && i + 1 < own.count && is_exchanged(elements, arm, label);
+        own.names[i].exchanged = exchanged_keys(elements, (struct held_name){arm, i}, arena, scratch);
         own.names[i].term.name = evd_text_copy(arena, own.names[i].term.name);
     }
     return own;
@@ -75,8 +100,8 @@ const struct evd_arm_assignment *evd_arm_assignment_of(const struct evd_sorted_a
     const struct evd_arm_assignment *corrected = NULL;
     for (size_t i = 0; found == NULL && i < arm->count; i++) {
         found = made_for(sorted, study, arm, i);
-        if (found == NULL && corrected == NULL && arm->names[i].is_exchanged)
-            corrected = evd_uuid_map_get(&sorted->by_key, arm->names[i].term.key);
+        for (size_t at = 0; found == NULL && corrected == NULL && at < arm->names[i].exchanged.count; at++)
+            corrected = evd_uuid_map_get(&sorted->by_key, arm->names[i].exchanged.items[at]);
     }
     if (corrected != NULL && (found == NULL || evd_uuid_is_nil(found->study))) return corrected;
     for (size_t i = arm->count; found == NULL && i-- > 1;)

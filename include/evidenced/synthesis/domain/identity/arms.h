@@ -14,7 +14,8 @@
 struct evd_arm_name {
     struct evd_term term;
     int64_t since_ms;
-    bool is_exchanged; /* with another arm of its list */
+    /* Only if it came by an exchange: its key, and then those of the names that it had replaced in its last holder. */
+    struct evd_uuids exchanged;
 };
 
 struct evd_arm_identity {
