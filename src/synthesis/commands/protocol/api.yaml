@@ -44,7 +44,7 @@ operations:
     tag: Protocol
     summary: Give the reason for an amendment
     audit: Gave the reason for an amendment
-    description: Replaces the reason. A change of GetProtocolHistory that has a reason is an amendment, also without a mark, unless it was undone.
+    description: Replaces the reason. A change of GetProtocolHistory that has a reason is an amendment, also without a mark. If it is undone, that is another.
     request: {amendmentId: *amendment, baseVersion: 0, reason: No trial set a lower age limit.}
     response: *stored
   GetProtocolHistory:

@@ -6,8 +6,8 @@
  * start. So a change that was undone is none, and neither is filling in a part that was empty. The planned analyses are
  * one part: once the fixed protocol has any, a further one is an amendment.
  *
- * An edit with a reason is an amendment in any period, unless it was undone. It also ends one, so that no reason is
- * lost or attached to a later change.
+ * An edit with a reason is an amendment in any period. It also ends one, so that no reason is lost or attached to a
+ * later change. If the edit is undone, that is a further amendment.
  *
  * For example, the criteria go from A to B, are marked, and go on to C and D. That is one amendment, from B to D. With
  * a reason for C there are two. Without the mark there is only the explained one, from B to C.

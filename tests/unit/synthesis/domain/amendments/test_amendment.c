@@ -389,8 +389,10 @@ START_TEST(an_amendment_is_a_net_difference_from_a_fixed_protocol) {
         {"AB!", false, "A>B "},
         {"AB!|", true, "A>B "},
         {"|A!", true, ">A "},
-        {"AB!A", false, "?"},
-        {"A|B!A", true, "?"},
+        {"AB!A", false, "A>B B>A ?"},
+        {"AB!A!", false, "A>B B>A "},
+        {"A|B!A", true, "A>B B>A "},
+        {"A|BA!", true, "?"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         const char *found = net_of(cases[i].story, cases[i].is_marked);
