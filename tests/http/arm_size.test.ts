@@ -20,6 +20,7 @@ import { read, settled } from './support/publishing.js';
 import { cells, complete, exported, questions as WITH_OWN_SIZE, type Tree } from './support/results.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
+import { Tab } from './support/tab.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
@@ -180,6 +181,24 @@ test('before the activation no form asks for an arm’s n, and marks work all th
   const { notes, marks } = await answerTo(trial, ada, 30);
   assert.deepEqual({ notes, marks }, remarks);
   await verified(trial.review);
+});
+
+test('an n that only an old draft holds is shown as an answer once the form asks for it', async (context) => {
+  const held = await Daemon.start({ activation: 'hold' });
+  context.after(() => held.done());
+  const trial = await SizedTrial.of(held, 1);
+  const ada = await trial.review.member('reviewer');
+  const tab = new Tab(trial.review, ada);
+  const draft = { ...tab.body({}), content: { answers: withOldNotes(300) } };
+  tab.learn(await body(ada.ask('PUT', tab.at, { body: draft, headers: tab.condition })));
+  const drafted = async () => (await body(ada.get(tab.at))).content.answers;
+  await activate(held);
+  assert.deepEqual(valuesOf(await drafted(), SIZE), []);
+
+  await trial.publish({});
+  assert.deepEqual(valuesOf(await drafted(), SIZE), [300]);
+  await trial.complete(ada, await drafted(), { draft: tab.named });
+  assert.deepEqual(valuesOf((await trial.session(ada)).answers, SIZE), [300]);
 });
 
 test('an old form gains the n at its next publication: nobody owes it, and nothing is outdated or moves', async (context) => {

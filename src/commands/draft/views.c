@@ -4,7 +4,7 @@
  */
 #include "commands/draft/draft.h"
 #include "evidenced/domain/sessions/draft.h"
-#include "evidenced/migrations/readers/old_notes.h"
+#include "evidenced/migrations/readers/workflow/old_arm_sizes.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/review.h"
 
@@ -17,15 +17,19 @@ static struct evd_draft_content *show_content(struct evd_call *call, const struc
 
 struct get_draft {
     const struct evd_session_draft *draft;
+    struct evd_draft_content shown; /* its content, followed by each arm's n that an old note holds */
 };
 
 static void draft_read(struct evd_call *call) {
     struct get_draft *state = EVD_CALL_STATE(call, get_draft);
     state->draft = evd_own_draft_read(call);
+    if (state->draft != NULL && state->draft->content != NULL)
+        state->shown = evd_old_draft_sizes_read(call, *state->draft->content);
 }
 
 static void draft_derive(struct evd_call *call) {
-    const struct evd_session_draft *draft = ((struct get_draft *)call->state)->draft;
+    const struct get_draft *state = call->state;
+    const struct evd_session_draft *draft = state->draft;
     struct evd_draft_view view = {.session = draft->session,
                                   .etag = draft->etag,
                                   .base_version = draft->base_version,
@@ -35,7 +39,7 @@ static void draft_derive(struct evd_call *call) {
                                   .lease_generation = draft->lease_generation,
                                   .lease_expires_at = draft->lease_expires_at,
                                   .last_activity = draft->last_activity,
-                                  .content = show_content(call, draft->content)};
+                                  .content = draft->content == NULL ? NULL : show_content(call, &state->shown)};
     call->etag = draft->etag;
     evd_call_receipt(call, &evd_type_draft_view, &view);
 }

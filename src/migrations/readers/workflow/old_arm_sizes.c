@@ -42,6 +42,44 @@ struct evd_revision_list evd_old_gold_sizes_read(struct evd_call *call, const st
     return read_with_sizes(call, gold->form, gold->form_version, list_of_answers(answers));
 }
 
+/* Without what their marks say: an arm whose n is blank beside newer copies was cleared on purpose. */
+static struct evd_revision_list list_of_changes(const struct evd_draft_content *content, struct evd_arena *arena) {
+    const size_t count = content->answers.count;
+    struct evd_annotation_revision *revisions = EVD_NEW_ARRAY(arena, struct evd_annotation_revision, count);
+    struct evd_answer_marks *no_marks = EVD_NEW(arena, struct evd_answer_marks);
+    struct evd_revision_list list = {EVD_NEW_ARRAY(arena, const struct evd_annotation_revision *, count), count};
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_answer_change *change = &content->answers.items[i];
+        revisions[i] = (struct evd_annotation_revision){.question = change->question,
+                                                        .path = {change->path.items, change->path.count},
+                                                        .value = change->value,
+                                                        .notes = change->notes,
+                                                        .quotes = EVD_QUOTES_INIT(change->quotes),
+                                                        .marks = change->marks == NULL ? NULL : no_marks};
+        list.items[i] = &revisions[i];
+    }
+    return list;
+}
+
+static struct evd_answer_change change_of_size(const struct evd_annotation_revision *size) {
+    return (struct evd_answer_change){.question = size->question,
+                                      .path = {size->path.items, size->path.count},
+                                      .value = size->value,
+                                      .quotes = EVD_QUOTES_INIT(size->quotes)};
+}
+
+struct evd_draft_content evd_old_draft_sizes_read(struct evd_call *call, struct evd_draft_content stored) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_revision_list read = read_with_sizes(call, call->ids.form, 0, list_of_changes(&stored, arena));
+    struct evd_draft_content all = stored;
+    if (read.count == stored.answers.count) return stored;
+    all.answers.items =
+        EVD_ARRAY_COPY(arena, stored.answers.items, stored.answers.count, read.count - stored.answers.count);
+    for (; all.answers.count < read.count; all.answers.count++)
+        all.answers.items[all.answers.count] = change_of_size(read.items[all.answers.count]);
+    return all;
+}
+
 /* Is it withdrawn itself, or with an element above it? */
 static bool is_size_withdrawn(const struct evd_answer *size, const struct evd_draft_content *given,
                               struct evd_arena *arena) {
@@ -84,11 +122,7 @@ struct evd_draft_content evd_old_sizes_add(struct evd_call *call, const struct e
         if (change != NULL && evd_uuid_equal(change->base_revision, shown->base.id))
             change->base_revision = evd_uuid_nil();
         if (change != NULL || is_size_withdrawn(&size, &given, arena)) continue;
-        all.answers.items[all.answers.count++] =
-            (struct evd_answer_change){.question = shown->question,
-                                       .path = {shown->path.items, shown->path.count},
-                                       .value = shown->value,
-                                       .quotes = EVD_QUOTES_INIT(shown->quotes)};
+        all.answers.items[all.answers.count++] = change_of_size(shown);
     }
     return all;
 }
