@@ -232,6 +232,26 @@ static void retain_bulk_update(void) {
     BEHIND_REPLACE(&writer, operation, operation);
 }
 
+static evd_uuid mailed;
+
+static void mail_invitation(void) {
+    struct asked *asked = asked_new(&writer, &evd_command_create_invitation,
+                                    (struct evd_ids){.project = writer.project}, writer.admin, command_id(key++),
+                                    "{\"roles\":[\"reviewer\"],\"address\":\"bob@example.org\",\"expiresInHours\":24,"
+                                    "\"secret\":\"0c9e7b52-31d4-4f6a-8b27-d1e0f3a4c5b0\"}");
+    asked_call(asked)->mails_invitations = true;
+    asked_go(asked);
+    asked_await(asked);
+    struct reply reply = asked_end(asked);
+    ck_assert_int_eq(reply.code, EVD_OK);
+    mailed = imports_id(&reply, "id");
+    reply_done(&reply);
+}
+
+static bool is_address_forgotten(void) {
+    return BEHIND_READ(&writer, invitation, mailed, &arena)->address.size_bytes == 0;
+}
+
 static void queue_ranking_change(void) {
     struct evd_ranking_change change = {.base = new_record(), .stage = writer.stage, .study = writer.study};
     change.base.stamp = 1;
@@ -336,6 +356,7 @@ static const struct kind {
     {"file usage", furnish, leave_usage_change, .queue = EVD_INDEX_file_usage_changes},
     {"capture log", furnish, leave_capture_log, .queue = EVD_INDEX_capture_logs},
     {"bulk update", furnish, retain_bulk_update, .queue = EVD_INDEX_bulk_retention, .due_in_ms = DAY_MS},
+    {"invited address", furnish, mail_invitation, is_address_forgotten, .due_in_ms = DAY_MS},
     {"ranking", furnish, queue_ranking_change, .is_done = is_ranker_told},
     {"recount", furnish, ask_for_recount, is_recounted, .needs_catch_up = true},
     {"former owner", own_task, take_role, .queue = EVD_INDEX_tasks_of_owner, .needs_catch_up = true},

@@ -216,7 +216,7 @@ types:
     names: {roles: role}
   invitation_view:
     description: An invitation.
-    members: {roles: The roles it grants., state: Its state now., createdBy: Who created it., expiresAt: When it expires., acceptedBy: Who accepted it., requestedBy: "The account that asked to be linked. It waits while the state is `pending`.", declined: That request was declined., memberId: The member that it is for., address: "Where its link was to be mailed. Only in the list, until the invitation is used or revoked."}
+    members: {roles: The roles it grants., state: Its state now., createdBy: Who created it., expiresAt: When it expires., acceptedBy: Who accepted it., requestedBy: "The account that asked to be linked. It waits while the state is `pending`.", declined: That request was declined., memberId: The member that it is for., address: "Where its link was to be mailed. Only in the list, until the invitation is used or revoked, or up to an hour after it expires."}
     names: {roles: role}
   link_request_view:
     description: An account's request to continue a member's work.

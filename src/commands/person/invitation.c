@@ -119,6 +119,7 @@ static void create_derive(struct evd_call *call) {
                                         .from_operator = call->is_operator,
                                         .created_at = call->now_ms,
                                         .expires_at = call->now_ms + hours * HOUR_MS};
+    if (is_mailed(request)) invitation.address_until = invitation.expires_at;
     EVD_INSERT_RECORD(call, invitation, &invitation);
     if (is_mailed(request)) mail_invitation(call->state, call, &invitation);
     respond(call, &invitation, &((const struct creation *)call->state)->parties);
@@ -154,7 +155,7 @@ static struct evd_outcome revoke_refuse(struct evd_call *call) {
 static void revoke_derive(struct evd_call *call) {
     struct evd_invitation *invitation = EVD_CHANGE(call, invitation, call->state);
     if (evd_uuid_is_nil(invitation->revoked_by)) invitation->revoked_by = call->caller;
-    invitation->address = (struct evd_text){0};
+    evd_invitation_forget_address(invitation);
     EVD_REPLACE_RECORD(call, invitation, invitation);
     respond(call, invitation, &(struct evd_invitation_parties){0});
 }

@@ -59,7 +59,7 @@ const struct evd_invitation *evd_invitation_redeem(const struct evd_invitation *
     assert((link == NULL) == evd_uuid_is_nil(invitation->member));
     struct evd_invitation *used = EVD_CHANGE(call, invitation, invitation);
     used->accepted_by = change->investigator;
-    used->address = (struct evd_text){0};
+    evd_invitation_forget_address(used);
     EVD_REPLACE_RECORD(call, invitation, used);
     struct evd_membership *member = evd_member_change_apply(change, call, roles);
     member->is_unconfirmed = false;

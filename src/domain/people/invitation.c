@@ -99,6 +99,11 @@ struct evd_outcome evd_invitation_refuse_mailing(const struct evd_invitation *co
                                                       "Leave out the address, and send the link yourself."));
 }
 
+void evd_invitation_forget_address(struct evd_invitation *invitation) {
+    invitation->address = (struct evd_text){0};
+    invitation->address_until = 0;
+}
+
 bool evd_invitation_needs_confirmation(const struct evd_invitation *invitation) {
     return !evd_uuid_is_nil(invitation->member) && !invitation->from_operator;
 }
@@ -108,7 +113,7 @@ void evd_invitation_request_link(struct evd_invitation *invitation, evd_uuid acc
     assert(evd_uuid_is_nil(invitation->requested_by)); /* a confirmation names only the invitation */
     invitation->requested_by = account;
     invitation->requested_at = now_ms;
-    invitation->address = (struct evd_text){0};
+    evd_invitation_forget_address(invitation);
     invitation->expires_at = now_ms + LINK_REQUEST_MS;
 }
 

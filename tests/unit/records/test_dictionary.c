@@ -195,6 +195,7 @@ static const struct {
     {52, EVD_IN_CHANGE_REQUEST, {"stageId", "requestedBy", "requestedAt"}},
     {53, EVD_IN_CHANGE_REQUEST, {"openInStageId", "requestedAt"}},
     {54, EVD_IN_INVITATION, {"createdAt"}},
+    {200, EVD_IN_INVITATION, {"addressUntil"}},
     {174, EVD_IN_PENDING_LINK, {"accountId"}},
     {134, EVD_IN_STUDY, {"stamp"}},
     {135, EVD_IN_STUDY_TAGS, {"stamp"}},

@@ -9,7 +9,7 @@
 #define USER                                                                                                           \
     "(author|reviewer|investigator|caller|owner|assignee|recipient|reconciler|adjudicator|person|user|member|actor)"
 
-/* An invitee is no user yet. Her address goes when the invitation is used or revoked. */
+/* An invitee is no user yet. Her address goes when the invitation is used, is revoked or expires. */
 static bool is_of_invitee(const struct evd_type *type, const struct evd_field *field) {
     return type == &evd_type_invitation && strcmp(field->key, "address") == 0;
 }

@@ -74,4 +74,7 @@ enum { EVD_INVITATIONS_A_DAY = 50 };
 struct evd_outcome evd_invitation_refuse_mailing(const struct evd_invitation *const *newest, size_t count,
                                                  int64_t now_ms);
 
+/** For an invitation that is used, revoked or expired. */
+void evd_invitation_forget_address(struct evd_invitation *invitation);
+
 #endif
