@@ -33,9 +33,9 @@ operations:
 
       | Class | Files |
       |---|---|
-      | `versioned` | `studies.csv`, `decisions.csv`, `outcomes.csv`, `screening.csv`, `adjudications.csv`, `exclusion-quotes.csv`; `analyses.csv` and `links.csv` if there are any |
+      | `versioned` | `studies.csv`, `decisions.csv`, `outcomes.csv`, `screening.csv`, `adjudications.csv`, `exclusion-quotes.csv`, `retrieval.csv`; `analyses.csv` and `links.csv` if there are any |
       | `versioned`, in `forms/{id}/` | `answers.csv`, `answers-long.csv`, `series.csv`, `quotes.csv`; `gold.csv`, `gold-long.csv`, `gold-series.csv`, `gold-quotes.csv`; `dormant.csv`, `dormant-long.csv`, `dormant-quotes.csv`; `columns.csv` |
-      | `currentOnly` | `references.csv`, `removed-references.csv`, `sources.csv`, `retrieval.csv`, `tags.csv`, `external-steps.csv`, `criteria.csv`, `stages.csv`, `stopping.csv`, `frozen-reports.csv`, `people.csv`, `files.csv`, `files/` |
+      | `currentOnly` | `references.csv`, `removed-references.csv`, `sources.csv`, `tags.csv`, `external-steps.csv`, `criteria.csv`, `stages.csv`, `stopping.csv`, `frozen-reports.csv`, `people.csv`, `files.csv`, `files/` |
 
       The tables name studies only by id, so join them with `references.csv`. Work on removed studies is left out. A table of more
       than 4 MiB is a Zip64 entry, which Java 17 reads with `ZipFile` but not with `ZipInputStream`.

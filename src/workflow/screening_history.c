@@ -77,6 +77,12 @@ static void restore_lifecycle(struct evd_call *call, struct evd_study *study, ev
     }
 }
 
+struct evd_name evd_study_retrieval_at(struct evd_call *call, const struct evd_study *study, evd_stamp stamp) {
+    struct evd_study past = *study;
+    if (study->base.stamp > stamp && study->event_count > 0) restore_lifecycle(call, &past, stamp);
+    return past.retrieval;
+}
+
 static const struct evd_decision *read_decision(struct evd_call *call, evd_uuid id) {
     const struct evd_decision *decision;
     EVD_WANT(call, DECISION, id, &decision);

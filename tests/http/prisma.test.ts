@@ -378,3 +378,13 @@ test('evidencectl records sources, steps and retrieval, and writes each format',
   }
   assert.throws(() => ctl(`prisma -o ${file}.png`), /must end in/);
 });
+
+test('review.zip has the retrieval of its own time', async () => {
+  const review = await Review.ready(daemon, 1),
+    study = review.studies[0]!;
+  const mark = (request: object) => body(review.admin.post(`${review.path}/studies/${study}/retrieval`, request));
+  const { stamp } = await mark({ status: 'notRetrieved' });
+  await mark({ status: 'retrieved', baseStatus: 'notRetrieved' });
+  const statuses = async (...flags: string[]) => (await archive(review, ...flags)).cells('retrieval.csv', 'retrieval');
+  assert.deepEqual([await statuses('--as-of', `${stamp}`), await statuses()], [['notRetrieved'], ['retrieved']]);
+});

@@ -21,6 +21,9 @@ const struct evd_workflow *evd_screening_workflow_at(struct evd_call *call, evd_
 const struct evd_study *evd_screened_study_at(struct evd_call *call, const struct evd_workflow *workflow,
                                               const struct evd_study *study, evd_stamp stamp);
 
+/** Only its retrieval status at `stamp`. */
+struct evd_name evd_study_retrieval_at(struct evd_call *call, const struct evd_study *study, evd_stamp stamp);
+
 /* Reasons to doubt that a study's ratings measure independent agreement. */
 struct evd_vote_doubts {
     bool is_unknown;  /* a verdict among the ratings is not known to be independent */

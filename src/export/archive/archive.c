@@ -182,7 +182,7 @@ static const struct data_set project_sets[] = {
     {"analyses.csv", &evd_source_analysis_definitions, "versioned", 0},
     {"references.csv", &evd_source_references, "currentOnly", 0},
     {"sources.csv", &evd_source_import_sources, "currentOnly", 0},
-    {"retrieval.csv", &evd_source_retrieval, "currentOnly", 0},
+    {"retrieval.csv", &evd_source_retrieval, "versioned", 0},
     {"external-steps.csv", &evd_source_external_steps, "currentOnly", 0},
     {"removed-references.csv", &evd_source_removed_references, "currentOnly", 0},
     {"criteria.csv", &evd_source_criteria, "currentOnly", 0},

@@ -1,5 +1,7 @@
-/* The files of review.zip with what the PRISMA flow counts beside studies and votes. Only links have a history. */
+/* The files of review.zip with what the PRISMA flow counts beside studies and votes. Links and retrieval have a
+ * history. */
 #include "evidenced/workflow/flow_report.h"
+#include "evidenced/workflow/screening_history.h"
 #include "export/studies/studies.h"
 
 static void name_cell(struct evd_sheet_writer *writer, const struct evd_names *names, struct evd_name name) {
@@ -106,20 +108,26 @@ const struct evd_export_source evd_source_external_steps = {.read = steps_read, 
 
 /* retrieval.csv */
 
+static void retrieval_read(struct evd_call *call, const struct evd_export_part *, struct evd_study_export_page *page) {
+    for (struct evd_study_entry *entry = page->entries; entry < page->entries + page->count; entry++)
+        entry->retrieval = evd_study_retrieval_at(call, entry->study, call->cut.stamp);
+}
+
 static void retrieval_header(struct evd_study_export_page *page) {
     evd_export_study_header(&page->writer, page->part);
     evd_sheet_header(&page->writer, "retrieval");
 }
 
 static size_t retrieval_row(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
-    if (entry->study->retrieval.value == EVD_NONE_OF_retrieval_status) return 0;
+    if (entry->retrieval.value == EVD_NONE_OF_retrieval_status) return 0;
     evd_export_study_cells(&page->writer, page->part, entry->study);
-    name_cell(&page->writer, &evd_names_retrieval_status, entry->study->retrieval);
+    name_cell(&page->writer, &evd_names_retrieval_status, entry->retrieval);
     evd_sheet_end_row(&page->writer);
     return 1;
 }
 
-EVD_STUDY_SOURCE(retrieval, .lists_removed = true, .header = retrieval_header, .rows = retrieval_row);
+EVD_STUDY_SOURCE(retrieval, .lists_removed = true, .read = retrieval_read, .header = retrieval_header,
+                 .rows = retrieval_row);
 
 /* links.csv */
 

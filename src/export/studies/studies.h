@@ -8,6 +8,7 @@ struct evd_study_entry {
     const struct evd_study *study;
     const struct evd_study_removal *removal; /* at the cut */
     evd_uuid main_report;                    /* at the cut; nil unless it is linked */
+    struct evd_name retrieval;               /* at the cut; only for retrieval.csv */
     bool is_exported;
     struct evd_study_screening *screenings; /* by profile */
     const struct evd_citation *citation;    /* for RIS: the one with its other fields, if any */

@@ -202,16 +202,7 @@ static void vary_query(struct walk *walk, struct request request) {
     if (memcmp(mixed.values, request.values, sizeof mixed.values) != 0) (void)send_to_both(walk, &mixed);
 }
 
-/* A vote that has settled its study since the cut may also have marked its report as retrieved. */
-static bool has_other_retrieval(struct walk *walk) {
-    const unsigned study = walk->pair->change.study;
-    const int first = chain_study(original(walk), study)->retrieval.value;
-    return first != chain_study(&walk->pair->worlds[CHANGED].chain, study)->retrieval.value;
-}
-
 static void read_route(struct walk *walk, struct request request) {
-    /* Its retrieval.csv is always of the present. */
-    if (walk->as_of != NULL && request.command == &evd_command_export_review && has_other_retrieval(walk)) return;
     if (walk->as_of != NULL && !give(&request, "asOf", walk->as_of)) return;
     if (send_to_both(walk, &request).code != EVD_OK && give(&request, "omitHidden", "true"))
         walk->pair->partial_exports += send_to_both(walk, &request).code == EVD_OK;
