@@ -4,10 +4,11 @@ import { after, before, test } from 'node:test';
 import { idle } from './support/adoption.js';
 import { Daemon } from './support/daemon.js';
 import { BOTH, openForm, SECOND_ONLY } from './support/open_form.js';
-import { posted, read } from './support/publishing.js';
+import { posted, read, republish } from './support/publishing.js';
 import { exported } from './support/results.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
+import { ASK } from './support/standing.js';
 
 const SINGLE = { agreement: { mode: 'single' } } as const;
 
@@ -158,4 +159,15 @@ test('a stage’s settings make its profile follow another screening only once i
   const definition = { agreement: { mode: 'single', unsureIsConflict: false } };
   await post(`profiles/${profileId}/draft`, { baseVersion: 1, definition });
   await post(`stages/${stage}/settings`, settings);
+});
+
+test('a session needs no additions while screening excludes its study', async () => {
+  const { review, ada, first, screening } = await openForm(daemon);
+  const { publishedVersionId } = await read(review, `/forms/${review.form}`);
+  const { questions } = await read(review, `/forms/${review.form}/versions/${publishedVersionId}`);
+  await republish(review, [...questions, { id: 'funder', label: 'Funder', kind: 'text' }], ASK);
+  const needsAdditions = async () => Boolean((await body(ada.get(review.session(first)))).needsAdditions);
+  assert.equal(await needsAdditions(), true);
+  await body(screening.decide(ada, first, 'exclude'));
+  assert.equal(await needsAdditions(), false);
 });

@@ -7,6 +7,7 @@
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/sessions/session.h"
+#include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/migrations/readers/workflow/old_arm_sizes.h"
 #include "evidenced/migrations/readers/workflow/untracked_exposure.h"
 #include "evidenced/records/keys.h"
@@ -16,6 +17,7 @@
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/present_names.h"
 #include "evidenced/workflow/review.h"
+#include "evidenced/workflow/study_update.h"
 
 evd_uuid evd_session_named(struct evd_call *call) {
     if (!evd_uuid_is_nil(call->ids.session)) return call->ids.session;
@@ -82,8 +84,20 @@ struct get_session {
     struct evd_revision_list shown; /* the answers, followed by each arm's n that an old note holds */
     int64_t first_exposed;
     evd_stamp untracked_from;
+    bool needs_additions;
     struct evd_outcome outcome;
 };
+
+/* Nobody is asked for additions to a study that the flow has dropped. */
+static bool read_needs_additions(struct evd_call *call, const struct evd_form *form,
+                                 const struct evd_form_session *session) {
+    if (form == NULL || !evd_additions_are_owed(evd_session_lacked_additions(form, session))) return false;
+    const struct evd_study *study;
+    EVD_WANT(call, STUDY, session->study, &study);
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    study = evd_study_primary_read(call, study);
+    return study == NULL || !evd_study_is_held_dropped(workflow, session->form, study, evd_call_arena(call));
+}
 
 static void get_read(struct evd_call *call) {
     struct get_session *state = EVD_CALL_STATE(call, get_session);
@@ -100,6 +114,7 @@ static void get_read(struct evd_call *call) {
     if (state->version != NULL) state->shown = evd_old_session_sizes_read(call, state->version, &state->answers);
     state->first_exposed = first_exposed_seq(call, state->session->base.id);
     state->untracked_from = evd_untracked_access_read(call, state->version);
+    state->needs_additions = read_needs_additions(call, state->form, state->session);
 }
 
 static struct evd_outcome get_refuse(struct evd_call *call) {
@@ -125,8 +140,7 @@ static void get_derive(struct evd_call *call) {
                                     .after_form_version = session->after_seq,
                                     .stamp = session->base.stamp,
                                     .draft_etag = state->draft == NULL ? 0 : state->draft->etag};
-    view.needs_additions =
-        state->form != NULL && evd_additions_are_owed(evd_session_lacked_additions(state->form, session));
+    view.needs_additions = state->needs_additions;
     if (state->version != NULL) {
         view.exposure_class = class_of(state->version, state->first_exposed, state->untracked_from);
         view.sought_form_version = state->version->sought_seq;
