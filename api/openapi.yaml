@@ -14609,7 +14609,7 @@ paths:
         | Question | Cell |
         |---|---|
         | boolean | yes, true, 1; no, false, 0 |
-        | integer, decimal | A decimal `1,500` or an integer `1.500` is refused, unless the file's other decimals all have commas. A number such as -99 that is unlike the rest of its column is an `openQuestion` |
+        | integer, decimal | A decimal `1,500` or an integer `1.500` is refused, unless the file's other decimals all have commas. A number such as -99 that is unlike the rest of its column is an `openQuestion`, also in a series |
         | date | `2026-03-01`, `1.3.2026`, `25/3/2026`, `25 March 2026` or an XLSX date. `1/3/2026` and two-digit years are refused |
         | choice, multichoice, reference | Option ids or labels, or instances' names, separated by `;` |
         | unit | The instance's name. Each instance has its own row, with the answers that belong to it |
@@ -26295,7 +26295,7 @@ paths:
         - Protocol
       summary: Give the reason for an amendment
       description: |-
-        Replaces the reason. A change of GetProtocolHistory that has a reason is an amendment, also without a mark, unless it was undone.
+        Replaces the reason. A change of GetProtocolHistory that has a reason is an amendment, also without a mark. If it is undone, that is another.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -32227,9 +32227,9 @@ paths:
 
         | Class | Files |
         |---|---|
-        | `versioned` | `studies.csv`, `decisions.csv`, `outcomes.csv`, `screening.csv`, `adjudications.csv`, `exclusion-quotes.csv`; `analyses.csv` and `links.csv` if there are any |
+        | `versioned` | `studies.csv`, `decisions.csv`, `outcomes.csv`, `screening.csv`, `adjudications.csv`, `exclusion-quotes.csv`, `retrieval.csv`; `analyses.csv` and `links.csv` if there are any |
         | `versioned`, in `forms/{id}/` | `answers.csv`, `answers-long.csv`, `series.csv`, `quotes.csv`; `gold.csv`, `gold-long.csv`, `gold-series.csv`, `gold-quotes.csv`; `dormant.csv`, `dormant-long.csv`, `dormant-quotes.csv`; `columns.csv` |
-        | `currentOnly` | `references.csv`, `removed-references.csv`, `sources.csv`, `retrieval.csv`, `tags.csv`, `external-steps.csv`, `criteria.csv`, `stages.csv`, `stopping.csv`, `frozen-reports.csv`, `people.csv`, `files.csv`, `files/` |
+        | `currentOnly` | `references.csv`, `removed-references.csv`, `sources.csv`, `tags.csv`, `external-steps.csv`, `criteria.csv`, `stages.csv`, `stopping.csv`, `frozen-reports.csv`, `people.csv`, `files.csv`, `files/` |
 
         The tables name studies only by id, so join them with `references.csv`. Work on removed studies is left out. A table of more
         than 4 MiB is a Zip64 entry, which Java 17 reads with `ZipFile` but not with `ZipInputStream`.
@@ -38584,7 +38584,8 @@ components:
           type: boolean
           description: An inclusion whose Includes are all `unsure` is a Conflict. By default true for a stage's own profile if
             the stage follows another screening, and in CreateProfile for any profile but the project's first. An edit
-            that omits it keeps the published value.
+            that omits it keeps the published value. While it is false only by default, the profile's stages cannot all
+            come to follow another screening.
     AgreementCell:
       type: object
       description: A cell of a contingency table.
@@ -38641,7 +38642,8 @@ components:
             - "null"
           description: An inclusion whose Includes are all `unsure` is a Conflict. By default true for a stage's own profile if
             the stage follows another screening, and in CreateProfile for any profile but the project's first. An edit
-            that omits it keeps the published value.
+            that omits it keeps the published value. While it is false only by default, the profile's stages cannot all
+            come to follow another screening.
       additionalProperties: false
     AgreementMode:
       type: string
@@ -52668,7 +52670,8 @@ components:
           type: string
           maxLength: 254
           x-max-bytes: 254
-          description: Where its link was to be mailed. Only in the list, until the invitation is used or revoked.
+          description: Where its link was to be mailed. Only in the list, until the invitation is used or revoked, or up to an
+            hour after it expires.
     JoinReceipt:
       type: object
       description: The project that the caller joined.
@@ -55928,8 +55931,8 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Records that its sweeps rewrote. For a publication, this and what it put off are hidden as 0, unless you
-            may see all open work.
+          description: Records that its sweeps rewrote. For a change of a form, profile or stage, this and what it put off are
+            hidden as 0, unless you may see all open work.
         deferred:
           type: integer
           format: int64
