@@ -481,7 +481,13 @@ static void skip_optional_part(struct evd_call *call, bool *has_failed) {
     call->parts.pause = NULL;
 }
 
-static bool attempt_guarded(struct evd_call *call, uint64_t revision, bool **ret_optional_failure) {
+/* What must be learnt before the snapshot is opened, to hold for it. */
+struct prior {
+    uint64_t revision;
+    evd_stamp final;
+};
+
+static bool attempt_guarded(struct evd_call *call, struct prior prior, bool **ret_optional_failure) {
     jmp_buf escape;
     call->parts.more = false;
     call->parts.pause = NULL;
@@ -490,7 +496,8 @@ static bool attempt_guarded(struct evd_call *call, uint64_t revision, bool **ret
     switch (setjmp(escape)) {
     case 0:
         evd_reads_begin(call, call->txn, &escape);
-        call->reads->revision = revision;
+        call->reads->revision = prior.revision;
+        call->reads->final = prior.final;
         call->conflicted = attempt(call);
         evd_memory_own_response(call);
         break;
@@ -546,7 +553,9 @@ static bool open_and_attempt(struct evd_runtime *runtime, struct evd_call *call)
     }
     call->long_read.watermark = evd_watermark_get(runtime, call->now_ms);
     call->long_read.may_stamp = call->long_read.is_needed && evd_watermark_allows(runtime, call->now_ms);
-    uint64_t revision = call->command->commit == EVD_COMMIT_READ ? evd_revision_get(runtime, call->ids.project) : 0;
+    const struct prior prior = {
+        .revision = call->command->commit == EVD_COMMIT_READ ? evd_revision_get(runtime, call->ids.project) : 0,
+        .final = call->long_read.is_needed ? evd_finished_seals_get(call) : 0};
     struct evd_store_result opened =
         evd_txn_open(runtime->options.store, read_kind_of(call), call->deadline_ms, &call->attempt_arena, &call->txn);
     if (opened.status != EVD_STORE_OK) {
@@ -555,7 +564,7 @@ static bool open_and_attempt(struct evd_runtime *runtime, struct evd_call *call)
         return is_conflict(opened.status);
     }
     bool *optional_failure = NULL;
-    bool again = attempt_guarded(call, revision, &optional_failure) || must_read_again(call);
+    bool again = attempt_guarded(call, prior, &optional_failure) || must_read_again(call);
     evd_txn_close(call->txn);
     call->txn = NULL;
     if (optional_failure != NULL && call->outcome.code == EVD_OUT_OF_MEMORY) skip_optional_part(call, optional_failure);

@@ -25,6 +25,7 @@ struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options) 
     evd_share_init(&runtime->read_steps, slots);
     (void)pthread_mutex_init(&runtime->hints.mutex, NULL);
     (void)pthread_mutex_init(&runtime->set_back.mutex, NULL);
+    (void)pthread_mutex_init(&runtime->finished_seals.mutex, NULL);
     (void)pthread_mutex_init(&runtime->overdue.mutex, NULL);
     (void)pthread_mutex_init(&runtime->mutex, NULL);
     (void)pthread_cond_init(&runtime->work, NULL);
@@ -80,6 +81,7 @@ void evd_runtime_close(struct evd_runtime *runtime) {
     (void)pthread_mutex_destroy(&runtime->mutex);
     (void)pthread_mutex_destroy(&runtime->overdue.mutex);
     (void)pthread_mutex_destroy(&runtime->set_back.mutex);
+    (void)pthread_mutex_destroy(&runtime->finished_seals.mutex);
     (void)pthread_mutex_destroy(&runtime->hints.mutex);
     free(runtime);
 }

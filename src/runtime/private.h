@@ -13,6 +13,7 @@
 #include "evidenced/store/store.h"
 #include "runtime/definition_cache.h"
 #include "runtime/delay.h"
+#include "runtime/finished_seals.h"
 #include "runtime/inflight.h"
 #include "runtime/lanes.h"
 #include "runtime/locking_hooks.h"
@@ -41,6 +42,7 @@ struct evd_runtime {
         _Atomic evd_stamp watermark; /* 0: the clock has caught up with it */
         _Atomic int64_t to_ms;
     } set_back;
+    struct evd_finished_seals finished_seals;
     struct evd_activity *activity;
     _Atomic int level;
     _Atomic uint64_t file_bytes_stored, file_bytes_freed, cache_hits;
@@ -102,6 +104,7 @@ struct evd_reads {
     struct evd_commit_counter *committing; /* the counter that this attempt has begun a commit in, or NULL */
     uint64_t stored_revision;              /* 0 until it is read */
     bool may_read_revision;                /* in the read hook of a view, beside other daemons */
+    evd_stamp final;                       /* of a long read without a fleet; see finished_seals.h */
     evd_stamp largest;
     bool tolerates_future; /* see evd_reader_tolerate_future */
     bool met_unknown_name, admitted;

@@ -244,6 +244,7 @@ struct evd_reader_scope evd_reader_scope_begin(struct evd_call *call) {
     evd_reads_begin(call, scope.outer->txn, scope.outer->escape);
     call->reads->admitted = true;
     call->reads->tolerates_future = scope.outer->tolerates_future;
+    call->reads->final = scope.outer->final;
     return scope;
 }
 

@@ -274,6 +274,7 @@ void evd_runtime_answer(struct evd_call *call, bool is_over) {
         call->cut.is_sealed = false;
     else if (!is_over)
         call->outcome = (struct evd_outcome){.code = EVD_OUTCOME_UNKNOWN, .detail = not_yet};
+    if (call->cut.is_sealed && call->runtime->options.fleet == NULL) evd_finished_seals_note(call);
     if (call->cut.is_sealed && call->runtime->options.fleet != NULL)
         post_again(call->runtime, call, task_stores_seal);
     else

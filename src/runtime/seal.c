@@ -1,5 +1,6 @@
 #include "evidenced/runtime/seal.h"
 
+#include "evidenced/records/keys.h"
 #include "evidenced/runtime/watermark.h"
 #include "runtime/private.h"
 
@@ -25,6 +26,20 @@ struct evd_outcome evd_seal_check_clock(const struct evd_call *call) {
 evd_stamp evd_seal_begun(const struct evd_call *call, evd_stamp least) {
     const struct evd_runtime_fleet *fleet = call->runtime->options.fleet;
     return evd_call_is_alone(call) ? 0 : fleet->begun_seal(fleet->self, call->ids.project, least);
+}
+
+evd_stamp evd_reader_final_stamp(struct evd_call *call) {
+    assert(call->long_read.is_open);
+    if (call->runtime->options.fleet == NULL) return call->reads->final;
+    const struct evd_service *service;
+    const struct evd_known_project *project;
+    EVD_WANT(call, SERVICE, evd_service_id(), &service);
+    EVD_WANT(call, KNOWN_PROJECT, call->ids.project, &project);
+    evd_reader_fetch(call);
+    /* A set-back of the clock is recorded only if it passes the watermark. */
+    const evd_stamp sealed = evd_call_sealed(call, service, project),
+                    watermark = evd_watermark_stored(service, call->now_ms);
+    return sealed < watermark ? sealed : watermark;
 }
 
 struct evd_outcome evd_reader_seal(struct evd_call *call, evd_stamp stamp) {

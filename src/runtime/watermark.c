@@ -261,7 +261,7 @@ void evd_watermark_load(struct evd_runtime *runtime) {
     struct swap swap = {.write = write_watermark,
                         .runtime = runtime,
                         .deadline_ms = evd_clock_monotonic_ms(runtime->options.clock) + EVD_LIMIT_DEADLINE_MS};
-    if (runtime->options.fleet == NULL) (void)store(&swap);
+    if (runtime->options.fleet == NULL && store(&swap)) runtime->finished_seals.at_start = runtime->watermark;
 }
 
 static void record_set_back_locked(struct evd_runtime *runtime, int64_t deadline_ms) {

@@ -22,6 +22,12 @@ struct evd_outcome evd_seal_check_clock(const struct evd_call *call);
  */
 evd_stamp evd_seal_begun(const struct evd_call *call, evd_stamp least);
 
+/**
+ * For a long read: a stamp up to which its snapshot has every commit that the project will ever get, or 0. It comes
+ * from the seals that have finished anyway, so it waits for nothing, and may be well behind the present. Fetches.
+ */
+evd_stamp evd_reader_final_stamp(struct evd_call *call);
+
 /** The outcome of a request whose stamp could not be sealed. */
 struct evd_outcome evd_seal_failure(void);
 
