@@ -13,7 +13,7 @@
 #include <stdatomic.h>
 #include <sys/queue.h>
 
-enum { BUCKETS = 16384, BUDGET_DIVISOR = 8, FIRST_BLOCK_BYTES = 1024 };
+enum { BUCKETS = 16384, BUDGET_DIVISOR = 4, FIRST_BLOCK_BYTES = 1024 };
 
 const struct evd_parameter evd_parameter_uncached = {.name = "uncached", .kind = EVD_PARAMETER_FLAG};
 
@@ -132,14 +132,14 @@ static int64_t now_ms_of(const struct evd_call *call) {
     return evd_clock_monotonic_ms(call->runtime->options.clock);
 }
 
-static bool is_budget_below(const struct evd_result_cache *cache, size_t divisor) {
+static bool is_budget_below_half(const struct evd_result_cache *cache) {
     const struct evd_budget *budget = cache->account.budget;
-    return budget == NULL || budget->held_bytes < budget->limit_bytes / divisor;
+    return budget == NULL || budget->held_bytes < budget->limit_bytes / 2;
 }
 
 /* The size that the cache may have now. Requests come first, so it takes nothing from a budget that is half full. */
 static size_t room_bytes_of(const struct evd_result_cache *cache) {
-    return is_budget_below(cache, 2) ? cache->limit_bytes : EVD_LIMIT_RESULT_CACHE_BYTES;
+    return is_budget_below_half(cache) ? cache->limit_bytes : EVD_LIMIT_RESULT_CACHE_BYTES;
 }
 
 /* The entry has one user, the caller. Returns whether there was room. */
@@ -349,7 +349,7 @@ struct evd_arena *evd_cached_part_arena(struct evd_cached_part *part) {
 }
 
 bool evd_cached_part_may_grow(const struct evd_cached_part *part) {
-    return part->arena.held_bytes <= part->cache->limit_bytes / 3 && is_budget_below(part->cache, 3);
+    return part->arena.held_bytes <= part->cache->limit_bytes / 3 && is_budget_below_half(part->cache);
 }
 
 void evd_cached_part_share(struct evd_call *call, evd_uuid id, struct evd_cached_part *part, const void *value) {

@@ -77,7 +77,7 @@ struct evd_result_cache_metrics evd_result_cache_metrics(const struct evd_runtim
 struct evd_budget;
 
 /**
- * The cache holds up to EVD_LIMIT_RESULT_CACHE_BYTES, which the daemon sets aside. It may also take an eighth of the
+ * The cache holds up to EVD_LIMIT_RESULT_CACHE_BYTES, which the daemon sets aside. It may also take a quarter of the
  * budget, and is charged for that. Borrows the budget, which may be NULL.
  */
 struct evd_result_cache *evd_result_cache_new(struct evd_budget *budget);

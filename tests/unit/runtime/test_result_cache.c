@@ -8,7 +8,7 @@
 #include "runtime/private.h"
 
 #define BUDGET_BYTES (128 * EVD_MIB)
-#define LIMIT_BYTES  (EVD_LIMIT_RESULT_CACHE_BYTES + BUDGET_BYTES / 8)
+#define LIMIT_BYTES  (EVD_LIMIT_RESULT_CACHE_BYTES + BUDGET_BYTES / 4)
 #define PART_BYTES   (10 * EVD_MIB) /* four of them fit */
 
 static const struct evd_command view = {.commit = EVD_COMMIT_READ};

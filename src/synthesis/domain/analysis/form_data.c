@@ -37,6 +37,7 @@ struct copying {
     struct evd_study_data *study;
     struct evd_study_arm **arm_of; /* by element; NULL for one that is no arm */
     bool has_whole_names;          /* as its gold */
+    struct evd_uuid_map *shared;   /* the texts and paths that its numbers have so far, by their digests */
     struct evd_arena *arena, *scratch;
 };
 
@@ -194,21 +195,40 @@ static void find_compared_arms(const struct copying *copying, const struct evd_r
 
 /* Results. */
 
+/* A study's numbers repeat a few labels and ids, and those of one result have one path. Each is copied once. */
+
+static struct evd_text shared_text(const struct copying *copying, struct evd_text text) {
+    struct evd_text *copy = EVD_UUID_MAP_ENSURE(copying->shared, evd_uuid_derive("text", &text, 1), struct evd_text);
+    if (copy->bytes == NULL) *copy = evd_text_copy(copying->arena, text);
+    return *copy;
+}
+
+static struct evd_path_step *shared_path(const struct copying *copying,
+                                         const struct evd_annotation_revision *revision) {
+    const struct evd_path_step *steps = revision->path.items;
+    const evd_uuid id = evd_answer_context(EVD_TEXT(""), steps, revision->path.count);
+    struct evd_path_step *copy = evd_uuid_map_get(copying->shared, id);
+    if (copy != NULL) return copy;
+    copy = EVD_NEW_ARRAY(copying->arena, struct evd_path_step, revision->path.count);
+    for (size_t i = 0; i < revision->path.count; i++)
+        copy[i] = (struct evd_path_step){.question = shared_text(copying, steps[i].question),
+                                         .element = shared_text(copying, steps[i].element)};
+    evd_uuid_map_put(copying->shared, id, copy);
+    return copy;
+}
+
 static void add_number(const struct copying *copying, const struct evd_dataset_answer *answer,
                        struct evd_answer_number number, struct evd_analysis_number *ret_number) {
     const struct evd_annotation_revision *revision = answer->revision;
     const struct evd_quotes quotes = evd_quotes_of_number(EVD_QUOTES(revision->quotes), number, copying->scratch);
-    const struct evd_analysis_number borrowed = {.label = answer->question->label,
-                                                 .value = number.text,
-                                                 .question = revision->question,
-                                                 .path = {revision->path.items, revision->path.count},
-                                                 .quotes = EVD_QUOTES_INIT(quotes)};
-    /* The codec makes the deep copy. */
-    struct evd_image image = evd_bson_encode(&evd_type_analysis_number, &borrowed, copying->scratch);
-    enum evd_decoded decoded =
-        evd_bson_decode(&evd_type_analysis_number, evd_arena_copy(copying->arena, image.bson, image.size_bytes),
-                        image.size_bytes, copying->arena, ret_number);
-    assert(decoded == EVD_DECODED);
+    struct evd_quote *copies = EVD_NEW_ARRAY(copying->arena, struct evd_quote, quotes.count);
+    for (size_t i = 0; i < quotes.count; i++)
+        copies[i] = *(struct evd_quote *)evd_bson_copy(&evd_type_quote, &quotes.items[i], copying->arena);
+    *ret_number = (struct evd_analysis_number){.label = shared_text(copying, answer->question->label),
+                                               .value = evd_text_copy(copying->arena, number.text),
+                                               .question = shared_text(copying, revision->question),
+                                               .path = {shared_path(copying, revision), revision->path.count},
+                                               .quotes = {copies, quotes.count}};
 }
 
 static void copy_numbers(const struct copying *copying, const struct evd_result *from,
@@ -519,7 +539,9 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
     const struct evd_review_data settings = {
         .outcomes = data->outcomes, .glossary = data->glossary, .keeps_sources = data->keeps_sources};
     struct evd_study_data *copy = EVD_NEW(arena, struct evd_study_data);
+    struct evd_uuid_map shared = evd_uuid_map_of(scratch, data->keeps_sources ? 2 * study->elements.count + 1 : 1);
     struct copying copying = {.data = &settings,
+                              .shared = &shared,
                               .form = find_or_add_form(data, form),
                               .elements = &study->elements,
                               .study = copy,
