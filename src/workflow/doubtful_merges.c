@@ -67,27 +67,30 @@ static void read_aliases(struct evd_call *call, struct evd_doubtful_merges *page
 
 /*
  * A match is doubtful only if it also differs from the study's original fields. Those are in the citation that added
- * the study, which has the study's id.
+ * the study, which has the study's id. Few matches get that far.
  */
+static bool is_doubtful_match(struct evd_call *call, const struct evd_study_row *record,
+                              const struct evd_study *study) {
+    const struct evd_study_row current = evd_study_row_of(study);
+    const struct evd_citation *first;
+    if (!evd_records_share_only_doi(record, &current, evd_call_arena(call))) return false;
+    EVD_WANT(call, CITATION, study->base.id, &first);
+    evd_reader_fetch(call);
+    return first == NULL || evd_records_share_only_doi(record, first->record, evd_call_arena(call));
+}
+
 struct evd_doubtful_merges evd_doubtful_matches_read(struct evd_call *call, const struct evd_citation *const *citations,
                                                      size_t count) {
-    const struct evd_citation **firsts = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, count);
     const struct evd_study **studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, count);
     struct evd_doubtful_merges found = {0};
-    for (size_t i = 0; i < count; i++) {
-        if (evd_uuid_equal(citations[i]->base.id, citations[i]->study)) continue;
-        EVD_WANT(call, CITATION, citations[i]->study, &firsts[i]);
-        EVD_WANT(call, STUDY, citations[i]->study, &studies[i]);
-    }
+    for (size_t i = 0; i < count; i++)
+        if (!evd_uuid_equal(citations[i]->base.id, citations[i]->study))
+            EVD_WANT(call, STUDY, citations[i]->study, &studies[i]);
     evd_reader_fetch(call);
-    for (size_t i = 0; i < count; i++) {
-        if (studies[i] == NULL) continue;
-        const struct evd_study_row current = evd_study_row_of(studies[i]), *record = citations[i]->record;
-        if (evd_records_share_only_doi(record, &current, evd_call_arena(call)) &&
-            (firsts[i] == NULL || evd_records_share_only_doi(record, firsts[i]->record, evd_call_arena(call))))
+    for (size_t i = 0; i < count; i++)
+        if (studies[i] != NULL && is_doubtful_match(call, citations[i]->record, studies[i]))
             add_doubt(call, &found, studies[i],
-                      (struct evd_doubtful_merge){.id = citations[i]->base.id, .hidden = *record});
-    }
+                      (struct evd_doubtful_merge){.id = citations[i]->base.id, .hidden = *citations[i]->record});
     return found;
 }
 

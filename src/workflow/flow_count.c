@@ -8,10 +8,10 @@
 #include "evidenced/domain/flow/sources.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
-#include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/flow_cache.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/import_rows.h"
+#include "evidenced/workflow/record_copy.h"
 #include "evidenced/workflow/screening_history.h"
 
 #define NOW UINT64_MAX
@@ -107,6 +107,14 @@ static void visit_all(struct evd_flow_walk *walk, enum evd_index_number index,
             visit(walk, batch.records[i]);
 }
 
+static void visit_copied(struct evd_flow_walk *walk, enum evd_copy_kind kind,
+                         void (*visit)(struct evd_flow_walk *, const void *)) {
+    struct evd_copy_walk *records = evd_copy_walk_new(walk->call, kind, walk->arena);
+    for (struct evd_records batch; evd_copy_walk_next(records, &batch);)
+        for (size_t i = 0; i < batch.count; i++)
+            visit(walk, batch.items[i]);
+}
+
 /*
  * Adds the entries of all earlier versions, starting with `id`, so that an update does not list again the records that
  * they set aside or could not retrieve.
@@ -183,7 +191,7 @@ struct evd_flow_reads evd_flow_read_at(struct evd_call *call, const struct evd_f
     evd_reader_begin_long(call);
     reads.outcome = evd_flow_walk_begin(&walk);
     if (reads.outcome.code != EVD_OK) return reads;
-    visit_all(&walk, EVD_INDEX_all_studies, visit_study);
-    visit_all(&walk, EVD_INDEX_citations_of_study, visit_citation);
+    visit_copied(&walk, EVD_COPY_OF_STUDIES, visit_study);
+    visit_copied(&walk, EVD_COPY_OF_CITATIONS, visit_citation);
     return evd_flow_walk_finish(&walk);
 }

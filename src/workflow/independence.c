@@ -9,6 +9,7 @@
 #include "evidenced/effects/statistics.h"
 #include "evidenced/migrations/readers/workflow/untracked_exposure.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -127,4 +128,22 @@ enum evd_exposure_class evd_vote_class_read(struct evd_call *call, const struct 
     if (vote->exposure.value != EVD_NONE_OF_exposure_class || !evd_uuid_is_nil(vote->adopted_by))
         return EVD_EXPOSURE_UNKNOWN;
     return evd_untracked_vote_class_read(call, vote, colleague_since);
+}
+
+struct evd_uuid_map evd_first_exposures_read(struct evd_call *call, evd_stamp stamp, struct evd_arena *arena) {
+    enum { EXPECTED_SESSIONS = 256 };
+    struct evd_uuid_map first = evd_uuid_map_of(arena, EXPECTED_SESSIONS);
+    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_exposures_of_session); evd_batch_next(call, &batch);)
+        for (size_t i = 0; i < batch.count; i++) { /* a session's are in the order of its versions */
+            const struct evd_exposure *exposure = batch.records[i];
+            if (exposure->base.stamp <= stamp && evd_uuid_map_get(&first, exposure->session) == NULL)
+                evd_uuid_map_put(&first, exposure->session,
+                                 evd_arena_copy(arena, &exposure->version_seq, sizeof exposure->version_seq));
+        }
+    return first;
+}
+
+int64_t evd_first_exposure_of(const struct evd_uuid_map *exposures, evd_uuid session) {
+    const int64_t *seq = evd_uuid_map_get(exposures, session);
+    return seq == NULL ? 0 : *seq;
 }

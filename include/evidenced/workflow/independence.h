@@ -5,9 +5,19 @@
 #ifndef EVIDENCED_WORKFLOW_INDEPENDENCE_H
 #define EVIDENCED_WORKFLOW_INDEPENDENCE_H
 
+#include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/forms/form_history.h"
 #include "evidenced/domain/screening/review_step.h"
 #include "evidenced/runtime/reader.h"
+
+/**
+ * For a long read: by session, the int64_t number of the first version for which its client had declared an exposure by
+ * the stamp. In the arena.
+ */
+struct evd_uuid_map evd_first_exposures_read(struct evd_call *call, evd_stamp stamp, struct evd_arena *arena);
+
+/** That number for one session, or 0. */
+int64_t evd_first_exposure_of(const struct evd_uuid_map *exposures, evd_uuid session);
 
 /** Does strict blinding hide votes in this stage from the caller? Also true while its totals are being recounted. */
 bool evd_stage_hides_votes(struct evd_call *call, const struct evd_stage_rules *rules);

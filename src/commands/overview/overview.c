@@ -8,6 +8,7 @@
 #include "evidenced/migrations/readers/workflow/dismissals.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/result_cache.h"
 #include "evidenced/runtime/walk.h"
 #include "evidenced/synthesis/domain/checks/project.h"
 #include "evidenced/synthesis/reports/reader/open_findings.h"
@@ -323,7 +324,7 @@ const struct evd_command evd_command_get_overview = {
     EVD_VIEW("GetOverview", "/v1/projects/{project}/overview", EVD_CAN_READ),
     .consistency = "projection",
     .arena_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES,
-    .query = EVD_QUERY(&complete_parameter, &review_parameter),
+    .query = EVD_QUERY(&complete_parameter, &review_parameter, &evd_parameter_uncached),
     .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED),
     .answer = &evd_type_overview,
     .read = overview_read,

@@ -1,7 +1,8 @@
 /* A stage's runs, and one run with its agreement and the exclusions that it questions. */
 #include "commands/reading/reading.h"
 
-#include "evidenced/workflow/batch.h"
+#include "evidenced/runtime/result_cache.h"
+#include "evidenced/workflow/record_copy.h"
 
 #include <math.h>
 
@@ -63,16 +64,11 @@ const struct evd_command evd_command_list_model_runs = {
 
 struct report {
     struct evd_path_run at;
-    struct evd_arena *texts; /* outlasts the batches */
     struct evd_reading_tally tally;
     int64_t unread, unread_exclusions; /* decided studies, of which each shown reading takes one away */
     struct evd_questioned_exclusion differences[2 * MOST_LISTED];
     size_t open_count, other_count;
 };
-
-static struct evd_text kept_text(const struct report *state, struct evd_text text) {
-    return text.bytes == NULL ? text : evd_text_copy(state->texts, text);
-}
 
 static void add_reading(void *self, struct evd_shown_reading shown) {
     struct report *state = self;
@@ -81,14 +77,27 @@ static void add_reading(void *self, struct evd_shown_reading shown) {
     const enum evd_second_look look = shown.look;
     size_t *count = look == EVD_SECOND_LOOK_OPEN ? &state->open_count : &state->other_count;
     if (look == EVD_NONE_OF_second_look || *count == MOST_LISTED) return;
-    state->differences[state->open_count + state->other_count] =
-        (struct evd_questioned_exclusion){.study = shown.reading->study,
-                                          .title = kept_text(state, shown.study->title),
-                                          .answer = shown.reading->answer,
-                                          .reason = kept_text(state, shown.reading->reason),
-                                          .sentence = kept_text(state, shown.reading->sentence),
-                                          .state = evd_name_of((int)look)};
+    state->differences[state->open_count + state->other_count] = (struct evd_questioned_exclusion){
+        .study = shown.reading->study, .answer = shown.reading->answer, .state = evd_name_of((int)look)};
     ++*count;
+}
+
+static void read_texts(struct evd_call *call, struct report *state) {
+    const size_t count = state->open_count + state->other_count;
+    const struct evd_study **studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, count);
+    const struct evd_reading **readings = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_reading *, count);
+    for (size_t i = 0; i < count; i++) {
+        EVD_WANT(call, STUDY, state->differences[i].study, &studies[i]);
+        EVD_WANT(call, READING, evd_reading_id(state->at.run->base.id, state->differences[i].study), &readings[i]);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_questioned_exclusion *listed = &state->differences[i];
+        if (studies[i] == NULL || readings[i] == NULL) continue; /* only a damaged store has such a reading */
+        listed->title = studies[i]->title;
+        listed->reason = readings[i]->reason;
+        listed->sentence = readings[i]->sentence;
+    }
 }
 
 static void get_read(struct evd_call *call) {
@@ -96,18 +105,19 @@ static void get_read(struct evd_call *call) {
     evd_path_run_read(call, &state->at);
     if (state->at.run == NULL) return;
     evd_reader_begin_long(call);
-    state->texts = EVD_NEW(call->arena, struct evd_arena);
-    evd_arena_init_child(state->texts, call->arena, EVD_LIMIT_CALL_ARENA_BYTES);
-    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_studies); evd_batch_next(call, &batch);)
-        for (size_t i = 0; i < batch.count; i++) {
-            const enum evd_screening_result result =
-                evd_model_run_result(state->at.run, state->at.workflow, batch.records[i], evd_call_arena(call));
-            state->unread += evd_result_is_decided(result);
-            state->unread_exclusions += result == EVD_SCREENING_EXCLUDED;
-        }
-    const struct evd_reading_walk walk = {
-        .run = state->at.run, .workflow = state->at.workflow, .visit = add_reading, .self = state};
-    state->tally = evd_readings_walk(call, walk);
+    struct evd_arena *arena = &call->parts.arenas[0];
+    evd_arena_reset(arena);
+    arena->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
+    const struct evd_run_results results = evd_run_results_of(&state->at.run, 1, state->at.workflow, arena);
+    struct evd_copy_walk *studies = evd_copy_walk_new(call, EVD_COPY_OF_STUDIES, arena);
+    for (struct evd_records batch; evd_copy_walk_next(studies, &batch);)
+        for (size_t i = 0; i < batch.count; i++)
+            evd_run_results_add(&results, batch.items[i], evd_call_arena(call));
+    state->unread = results.of_run[0]->decided;
+    state->unread_exclusions = results.of_run[0]->excluded;
+    state->tally =
+        evd_readings_walk(call, (struct evd_reading_walk){.results = &results, .visit = add_reading, .self = state});
+    read_texts(call, state);
 }
 
 static void get_derive(struct evd_call *call) {
@@ -141,6 +151,7 @@ static void get_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_get_model_run = {
     EVD_VIEW("GetModelRun", EVD_MODEL_RUN_PATH, EVD_CAN_SEE_OTHERS),
+    .query = EVD_QUERY(&evd_parameter_uncached),
     .answer = &evd_type_model_run_report,
     .read = get_read,
     .refuse = evd_view_refuse_missing,

@@ -4,44 +4,24 @@
 
 enum { EXPECTED_TABLES = 256, EXPECTED_COUNTERS = 65536 };
 
-size_t evd_agreement_page(struct evd_call *call, const struct evd_study *const **ret_studies) {
-    struct evd_agreement_walk *walk = call->parts.state;
-    size_t count = 0;
-    if (walk == NULL) {
-        struct evd_arena *arena = &call->parts.arenas[0];
-        arena->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
-        walk = call->parts.state = EVD_NEW(arena, struct evd_agreement_walk);
-        evd_uuid_map_init(&walk->tables, arena, EXPECTED_TABLES);
-        evd_uuid_map_init(&walk->counters, arena, EXPECTED_COUNTERS);
-    }
-    struct evd_value after = {.kind = EVD_VALUE_I64, .i64 = walk->after_key};
-    struct evd_scan scan = {
-        .index = EVD_INDEX_studies, .after = &after, .after_id = walk->after_id, .limit = EVD_AGREEMENT_PAGE};
-    if (evd_authority_has(call->membership, call->command->needs)) evd_reader_scan(call, &scan, ret_studies, &count);
-    walk->more = count > 0;
-    return count;
+struct evd_agreement_count *evd_agreement_begin(struct evd_call *call) {
+    if (!evd_authority_has(call->membership, call->command->needs)) return NULL;
+    evd_reader_begin_long(call);
+    struct evd_arena *arena = &call->parts.arenas[0];
+    evd_arena_reset(arena);
+    arena->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
+    struct evd_agreement_count *agreement = EVD_NEW(arena, struct evd_agreement_count);
+    agreement->arena = arena;
+    agreement->tables = evd_uuid_map_of(arena, EXPECTED_TABLES);
+    agreement->counters = evd_uuid_map_of(arena, EXPECTED_COUNTERS);
+    agreement->studies = evd_copy_walk_new(call, EVD_COPY_OF_STUDIES, arena);
+    return agreement;
 }
 
-void evd_agreement_pass(struct evd_call *call, const struct evd_study *study) {
-    struct evd_agreement_walk *walk = call->parts.state;
-    walk->after_key = study->random_key;
-    walk->after_id = study->base.id;
-}
-
-bool evd_agreement_continues(struct evd_call *call) {
-    const struct evd_agreement_walk *walk = call->parts.state;
-    if (walk->more) evd_call_continue(call);
-    return walk->more;
-}
-
-struct evd_agreement_table *evd_agreement_table(struct evd_call *call, struct evd_text name) {
-    struct evd_agreement_walk *walk = call->parts.state;
-    evd_uuid id = evd_uuid_derive("ratingTable", &name, 1);
-    struct evd_agreement_table *table = evd_uuid_map_get(&walk->tables, id);
-    if (table != NULL) return table;
-    table = EVD_NEW(walk->tables.arena, struct evd_agreement_table);
-    table->ratings = (struct evd_rating_table){.id = id, .counters = &walk->counters};
-    evd_uuid_map_put(&walk->tables, id, table);
+struct evd_rating_table *evd_agreement_table(struct evd_agreement_count *agreement, evd_uuid id) {
+    struct evd_rating_table *table = EVD_UUID_MAP_ENSURE(&agreement->tables, id, struct evd_rating_table);
+    table->id = id;
+    table->counters = &agreement->counters;
     return table;
 }
 
@@ -83,9 +63,7 @@ static struct evd_pair_agreement show_pair(const struct evd_rater_pair *pair, st
     return view;
 }
 
-struct evd_agreement_view evd_agreement_show(struct evd_call *call, struct evd_text name) {
-    struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_rating_table *table = &evd_agreement_table(call, name)->ratings;
+struct evd_agreement_view evd_agreement_show(const struct evd_rating_table *table, struct evd_arena *arena) {
     struct evd_agreement_view view = {.items = table->items,
                                       .unanimous = table->unanimous,
                                       .percent = percent_text(table->agreement, table->items, arena),

@@ -118,6 +118,13 @@ static int by_order(const void *a, const void *b) {
     return evd_uuid_compare(((const struct evd_candidate *)a)->order, ((const struct evd_candidate *)b)->order);
 }
 
+void evd_candidates_label_in_order(struct evd_comparison *comparison, struct evd_arena *arena) {
+    struct evd_candidate *candidates = comparison->candidates;
+    for (int i = 0; i < (int)comparison->candidate_count; i++)
+        candidates[i].label = i < LETTERS ? evd_text_print(arena, "%c", 'A' + i)
+                                          : evd_text_print(arena, "%c%c", 'A' + i / LETTERS - 1, 'A' + i % LETTERS);
+}
+
 void evd_candidates_label(struct evd_comparison *comparison, struct evd_arena *arena) {
     if (comparison->candidate_count == 0 || comparison->candidates[0].label.size_bytes > 0) return;
     struct evd_arena_mark mark = evd_arena_mark(arena);
@@ -127,9 +134,7 @@ void evd_candidates_label(struct evd_comparison *comparison, struct evd_arena *a
         candidates[i].order = content_hash(comparison->task, aligned[i], candidates[i].count);
     evd_arena_rewind(arena, mark);
     qsort(candidates, comparison->candidate_count, sizeof *candidates, by_order);
-    for (int i = 0; i < (int)comparison->candidate_count; i++)
-        candidates[i].label = i < LETTERS ? evd_text_print(arena, "%c", 'A' + i)
-                                          : evd_text_print(arena, "%c%c", 'A' + i / LETTERS - 1, 'A' + i % LETTERS);
+    evd_candidates_label_in_order(comparison, arena);
 }
 
 static int by_position(const void *a, const void *b) {

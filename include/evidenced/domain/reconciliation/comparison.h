@@ -130,6 +130,9 @@ void evd_compare(struct evd_comparison *comparison, const struct evd_resolution 
 /** The first step of evd_compare. Does nothing if the candidates have labels. */
 void evd_candidates_label(struct evd_comparison *comparison, struct evd_arena *arena);
 
+/** Labels them as they stand, which is much faster. Only for labels that nobody sees: these reveal who was first. */
+void evd_candidates_label_in_order(struct evd_comparison *comparison, struct evd_arena *arena);
+
 /** Did the candidate at this index answer the row, with a value or with a blank that means "not reported"? */
 bool evd_row_is_answered_by(const struct evd_comparison *comparison, const struct evd_compared *row, size_t candidate);
 

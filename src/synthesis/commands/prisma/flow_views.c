@@ -96,9 +96,9 @@ static void csv_derive(struct evd_call *call) {
         .query = EVD_QUERY(EVD_FLOW_PARAMETERS, EVD_FLOW_SCOPE_PARAMETERS, __VA_ARGS__), .parse = flow_parse,          \
         .refuse = evd_flow_refuse
 
-const struct evd_command evd_command_get_flow = {FLOW_VIEW("GetFlow", "", &report_parameter, &diagram_parameter),
-                                                 .answer = &evd_type_flow_view, .read = flow_read,
-                                                 .derive = json_derive};
+const struct evd_command evd_command_get_flow = {
+    FLOW_VIEW("GetFlow", "", &report_parameter, &diagram_parameter, &evd_parameter_uncached),
+    .answer = &evd_type_flow_view, .read = flow_read, .derive = json_derive};
 const struct evd_command evd_command_get_flow_svg = {
     FLOW_VIEW("GetFlowSvg", ".svg", &report_parameter, &journal_parameter),
     .content_type = "image/svg+xml; charset=utf-8", .read = flow_read, .derive = svg_derive};

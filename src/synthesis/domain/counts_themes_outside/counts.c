@@ -137,6 +137,53 @@ struct evd_text evd_study_tally_name(const struct evd_study_tally *tally) {
     return evd_text_print(arena, "Studies by %s and %s", rows, quoted_heading(&tally->dimensions[1], arena));
 }
 
+/* One study. */
+
+struct evd_counted_study {
+    struct evd_count_values values[2]; /* by axis, without their answers */
+    evd_uuid *instances[2];            /* of each value, in a count by two questions */
+    bool is_inapplicable;
+};
+
+static void find_instances(const struct evd_study_tally *tally, struct evd_counted_study *counted,
+                           struct evd_arena *arena) {
+    const struct evd_count_values *values = counted->values;
+    size_t depth = evd_count_shared_depth(values[0].items, values[1].items);
+    /* The last step of a split question's path is the option, which would pair only with itself. */
+    if (tally->is_of_pairs && depth > 0 && tally->dimensions[0].bound.question->split) depth--;
+    for (size_t axis = 0; axis < 2; axis++) {
+        counted->instances[axis] = EVD_NEW_ARRAY(arena, evd_uuid, values[axis].count);
+        for (size_t i = 0; i < values[axis].count; i++)
+            counted->instances[axis][i] = evd_count_value_instance(&values[axis].items[i], depth);
+    }
+}
+
+static struct evd_count_values copy_values(struct evd_count_values values, struct evd_arena *arena) {
+    values.items = evd_arena_copy(arena, values.items, values.count * sizeof *values.items);
+    for (struct evd_count_value *each = values.items; each < values.items + values.count; each++) {
+        each->key = evd_text_copy(arena, each->key);
+        each->label = evd_text_copy(arena, each->label);
+        each->answer = NULL;
+    }
+    return values;
+}
+
+const struct evd_counted_study *evd_counted_study_of(const struct evd_study_tally *tally,
+                                                     const struct evd_result_study *study, struct evd_arena *arena,
+                                                     struct evd_arena *scratch) {
+    struct evd_counted_study *counted = EVD_NEW(arena, struct evd_counted_study);
+    for (size_t i = 0; i < tally->dimension_count; i++) {
+        counted->values[i] = evd_count_values_of(&tally->dimensions[i].bound, study, scratch);
+        if (counted->values[i].items[0].gap != EVD_COUNT_NOT_APPLICABLE) continue;
+        *counted = (struct evd_counted_study){.is_inapplicable = true};
+        return counted;
+    }
+    if (tally->dimension_count == 2) find_instances(tally, counted, arena);
+    for (size_t i = 0; i < tally->dimension_count; i++)
+        counted->values[i] = copy_values(counted->values[i], arena);
+    return counted;
+}
+
 /* Counting. */
 
 static const struct category *count_in(struct evd_study_tally *tally, struct dimension *dimension,
@@ -192,15 +239,13 @@ static int by_instance(const void *left, const void *right) {
 }
 
 /* Sorted and without repeats, so that the limits on categories bound an instance's pairs. 0 after a problem. */
-static size_t marks_of(struct evd_study_tally *tally, const struct evd_count_values values[2], struct mark *ret_marks) {
-    size_t depth = evd_count_shared_depth(values[0].items, values[1].items);
-    /* The last step of a split question's path is the option, which would pair only with itself. */
-    if (tally->is_of_pairs && depth > 0 && tally->dimensions[0].bound.question->split) depth--;
+static size_t marks_of(struct evd_study_tally *tally, const struct evd_counted_study *counted, struct mark *ret_marks) {
+    const struct evd_count_values *values = counted->values;
     size_t count = 0, distinct = 0;
     for (size_t axis = 0; axis < 2; axis++)
         for (size_t i = 0; i < values[axis].count && tally->problem.size_bytes == 0; i++)
             ret_marks[count++] =
-                (struct mark){.instance = evd_count_value_instance(&values[axis].items[i], depth),
+                (struct mark){.instance = counted->instances[axis][i],
                               .axis = axis,
                               .category = count_in(tally, &tally->dimensions[axis], &values[axis].items[i])};
     if (tally->problem.size_bytes > 0) return 0;
@@ -229,9 +274,9 @@ static void count_instance(struct evd_study_tally *tally, const struct evd_synth
 }
 
 static void count_pairs(struct evd_study_tally *tally, const struct evd_synthesis_study *study,
-                        const struct evd_count_values values[2], struct evd_arena *scratch) {
-    struct mark *marks = EVD_NEW_ARRAY(scratch, struct mark, values[0].count + values[1].count);
-    const size_t count = marks_of(tally, values, marks);
+                        const struct evd_counted_study *counted, struct evd_arena *scratch) {
+    struct mark *marks = EVD_NEW_ARRAY(scratch, struct mark, counted->values[0].count + counted->values[1].count);
+    const size_t count = marks_of(tally, counted, marks);
     for (size_t first = 0, end = 0; first < count; first = end) {
         while (end < count && evd_uuid_equal(marks[end].instance, marks[first].instance))
             end++;
@@ -239,29 +284,26 @@ static void count_pairs(struct evd_study_tally *tally, const struct evd_synthesi
     }
 }
 
-void evd_study_tally_add(struct evd_study_tally *tally, const struct evd_result_study *study,
-                         struct evd_arena *scratch) {
-    assert(study->is_included);
-    const struct evd_synthesis_study named = {
-        .id = study->labelled->id, .label = evd_text_cut(study->labelled->label, EVD_LIMIT_RESULT_NAME_BYTES)};
+void evd_study_tally_add(struct evd_study_tally *tally, const struct evd_labelled_study *study,
+                         const struct evd_counted_study *counted, struct evd_arena *scratch) {
+    const struct evd_synthesis_study named = {.id = study->id,
+                                              .label = evd_text_cut(study->label, EVD_LIMIT_RESULT_NAME_BYTES)};
     if (tally->problem.size_bytes > 0) return;
-    if (study->gold == NULL) {
+    if (counted == NULL) {
         evd_buffer_add(&tally->uncounted, &named, sizeof named);
         return;
     }
-    struct evd_count_values values[2] = {0};
-    for (size_t i = 0; i < tally->dimension_count; i++) {
-        values[i] = evd_count_values_of(&tally->dimensions[i].bound, study, scratch);
-        if (values[i].items[0].gap != EVD_COUNT_NOT_APPLICABLE) continue;
+    if (counted->is_inapplicable) {
         tally->inapplicable++;
         return;
     }
+    const struct evd_count_values rows = counted->values[0];
     tally->study_count++;
     if (tally->dimension_count == 2)
-        count_pairs(tally, &named, values, scratch);
+        count_pairs(tally, &named, counted, scratch);
     else
-        for (size_t i = 0; i < values[0].count && tally->problem.size_bytes == 0; i++)
-            count_cell(tally, &named, count_in(tally, &tally->dimensions[0], &values[0].items[i]), NULL);
+        for (size_t i = 0; i < rows.count && tally->problem.size_bytes == 0; i++)
+            count_cell(tally, &named, count_in(tally, &tally->dimensions[0], &rows.items[i]), NULL);
 }
 
 /* The result. */

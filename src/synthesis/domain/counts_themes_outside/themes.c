@@ -60,6 +60,50 @@ void evd_theme_grouping_check(const struct evd_theme_grouping *grouping, struct 
     }
 }
 
+/* One study. */
+
+struct given_answer {
+    evd_uuid context;
+    struct evd_text words;
+    struct evd_statement_quote *quotes;
+    size_t quote_count;
+};
+
+struct evd_study_statements {
+    struct given_answer *items;
+    size_t count;
+};
+
+static void copy_answer(struct evd_study_statements *given, const struct evd_annotation_revision *answer,
+                        struct evd_arena *arena) {
+    const struct evd_text words = evd_text_trim(answer->value.text);
+    if (answer->value.kind != EVD_ANSWER_TEXT || words.size_bytes == 0) return;
+    struct evd_statement_quote *quotes = EVD_NEW_ARRAY(arena, struct evd_statement_quote, answer->quotes.count);
+    for (size_t i = 0; i < answer->quotes.count; i++)
+        quotes[i] = (struct evd_statement_quote){.page = answer->quotes.items[i].page,
+                                                 .text = evd_text_copy(arena, answer->quotes.items[i].text)};
+    const struct given_answer copy = {.context =
+                                          evd_answer_context(answer->question, answer->path.items, answer->path.count),
+                                      .words = evd_text_copy(arena, words),
+                                      .quotes = quotes,
+                                      .quote_count = answer->quotes.count};
+    *EVD_LIST_APPEND(arena, *given) = copy;
+}
+
+const struct evd_study_statements *evd_study_statements_of(struct evd_text question, const struct evd_result_form *form,
+                                                           const struct evd_result_study *study,
+                                                           struct evd_arena *arena) {
+    assert(study->gold != NULL);
+    const struct evd_dataset_question *asked = evd_dataset_question(&form->dataset, question);
+    struct evd_study_statements *given = EVD_NEW(arena, struct evd_study_statements);
+    for (size_t i = 0; i < study->elements.count; i++) {
+        const struct evd_element *element = &study->elements.items[i];
+        for (size_t at = 0; at < element->answer_count; at++)
+            if (element->answers[at].question == asked) copy_answer(given, element->answers[at].revision, arena);
+    }
+    return given;
+}
+
 /* The statements. */
 
 struct evd_statements {
@@ -84,7 +128,7 @@ static bool is_too_large(const struct evd_statements *statements) {
 }
 
 static void add_quote(struct evd_statements *statements, struct evd_theme_statement *statement,
-                      const struct evd_quote *quote) {
+                      const struct evd_statement_quote *quote) {
     if (EVD_LIST_FIND(statement->quotes, text, quote->text) != NULL) return;
     /* The list is copied to grow, and those copies count too. */
     statements->size_bytes += quote->text.size_bytes + statement->quotes.count * sizeof *statement->quotes.items;
@@ -95,14 +139,12 @@ static void add_quote(struct evd_statements *statements, struct evd_theme_statem
 }
 
 static void add_answer(struct evd_statements *statements, const struct evd_labelled_study *study,
-                       const struct evd_annotation_revision *answer) {
-    const struct evd_text words = evd_text_trim(answer->value.text);
-    if (answer->value.kind != EVD_ANSWER_TEXT || words.size_bytes == 0) return;
+                       const struct given_answer *answer) {
+    const struct evd_text words = answer->words;
     const evd_uuid id = evd_uuid_derive("statement", (struct evd_text[]){evd_uuid_part(&study->id), words}, 2);
     struct evd_theme_statement *statement = evd_uuid_map_get(&statements->by_id, id);
     if (statement == NULL) {
-        const evd_uuid context = evd_answer_context(answer->question, answer->path.items, answer->path.count);
-        const struct evd_text place[] = {evd_uuid_part(&study->id), evd_uuid_part(&context)};
+        const struct evd_text place[] = {evd_uuid_part(&study->id), evd_uuid_part(&answer->context)};
         const struct evd_synthesis_study source = {.id = study->id, .label = study->label};
         statement = EVD_NEW(statements->arena, struct evd_theme_statement);
         *statement = (struct evd_theme_statement){.id = id,
@@ -113,8 +155,8 @@ static void add_answer(struct evd_statements *statements, const struct evd_label
         evd_uuid_map_put(&statements->by_id, id, statement);
         *EVD_ARRAY_APPEND(statements->arena, statements->found, statements->count) = statement;
     }
-    for (size_t i = 0; i < answer->quotes.count; i++)
-        add_quote(statements, statement, &answer->quotes.items[i]);
+    for (size_t i = 0; i < answer->quote_count; i++)
+        add_quote(statements, statement, &answer->quotes[i]);
 }
 
 static int by_words(const void *left, const void *right) {
@@ -123,24 +165,19 @@ static int by_words(const void *left, const void *right) {
 }
 
 void evd_statements_add(struct evd_statements *statements, const struct evd_result_form *form,
-                        const struct evd_result_study *study) {
-    assert(study->is_included);
+                        const struct evd_labelled_study *study, const struct evd_study_statements *given) {
     const struct evd_dataset_question *question = evd_dataset_question(&form->dataset, statements->grouping->question);
     if (question == NULL || !evd_question_has_statements(question->kind)) return;
     if (statements->result.question.size_bytes == 0)
         statements->result.question = evd_text_copy(statements->arena, question->label);
     const size_t first = statements->count;
-    for (size_t i = 0; study->gold != NULL && i < study->elements.count; i++) {
-        const struct evd_element *element = &study->elements.items[i];
-        for (size_t at = 0; at < element->answer_count && !is_too_large(statements); at++)
-            if (element->answers[at].question == question)
-                add_answer(statements, study->labelled, element->answers[at].revision);
-    }
+    for (size_t i = 0; given != NULL && i < given->count && !is_too_large(statements); i++)
+        add_answer(statements, study, &given->items[i]);
     const size_t count = statements->count - first;
     /* The ids of a group's rows give them no order that people would know. */
     if (count > 1) qsort(statements->found + first, count, sizeof(void *), by_words);
-    statements->result.unfinished_count += study->gold == NULL;
-    statements->result.silent_count += study->gold != NULL && count == 0;
+    statements->result.unfinished_count += given == NULL;
+    statements->result.silent_count += given != NULL && count == 0;
 }
 
 /* The result. */

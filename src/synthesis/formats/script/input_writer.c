@@ -14,12 +14,17 @@ static size_t *uses_of(struct evd_input_writer *writer, struct evd_text name) {
     return EVD_UUID_MAP_ENSURE(&writer->names, evd_uuid_derive("inputColumn", &name, 1), size_t);
 }
 
-struct evd_input_writer *evd_input_writer_new(struct evd_arena *arena) {
+static struct evd_input_writer *without_columns(struct evd_arena *arena) {
     struct evd_input_writer *writer = EVD_NEW(arena, struct evd_input_writer);
-    *writer = (struct evd_input_writer){
-        .arena = arena, .names = evd_uuid_map_of(arena, 256), .rows = evd_buffer_of(arena, 8 * EVD_KIB)};
+    *writer = (struct evd_input_writer){.arena = arena, .rows = evd_buffer_of(arena, 8 * EVD_KIB)};
     evd_csv_writer_init(&writer->csv, &writer->rows, true);
     writer->csv.is_reversible = true;
+    return writer;
+}
+
+struct evd_input_writer *evd_input_writer_new(struct evd_arena *arena) {
+    struct evd_input_writer *writer = without_columns(arena);
+    writer->names = evd_uuid_map_of(arena, 256);
     *uses_of(writer, EVD_TEXT(EVD_ALL_COLUMNS)) = 1;
     evd_input_add_column(writer, EVD_TEXT("study_id"));
     evd_input_add_column(writer, EVD_TEXT("study"));
@@ -92,6 +97,41 @@ void evd_input_end_row(struct evd_input_writer *writer) {
     assert(writer->csv.cells == writer->column_count);
     evd_csv_write_end(&writer->csv);
     writer->row_count++;
+}
+
+struct evd_input_writer *evd_input_writer_like(const struct evd_input_writer *writer) {
+    struct evd_input_writer *empty = without_columns(writer->arena);
+    empty->columns = EVD_NEW_ARRAY(writer->arena, struct evd_input_column, writer->column_count);
+    empty->column_count = writer->column_count;
+    return empty;
+}
+
+struct evd_input_rows {
+    struct evd_text csv;
+    size_t count, column_count;
+    bool is_too_large;
+    bool uses_column[];
+};
+
+const struct evd_input_rows *evd_input_rows_of(const struct evd_input_writer *writer, struct evd_arena *arena) {
+    struct evd_input_rows *rows = evd_arena_alloc(arena, sizeof *rows + writer->column_count * sizeof(bool));
+    rows->count = writer->row_count;
+    rows->column_count = writer->column_count;
+    rows->is_too_large = writer->is_too_large;
+    if (!writer->is_too_large) rows->csv = evd_text_copy(arena, evd_buffer_text(&writer->rows));
+    for (size_t i = 0; i < writer->column_count; i++)
+        rows->uses_column[i] = writer->columns[i].is_used;
+    return rows;
+}
+
+void evd_input_add_rows(struct evd_input_writer *writer, const struct evd_input_rows *rows) {
+    assert(rows->column_count == writer->column_count);
+    writer->is_too_large |= rows->is_too_large || writer->rows.size_bytes + rows->csv.size_bytes > MOST_ROWS_BYTES;
+    if (writer->is_too_large) return;
+    evd_buffer_add_text(&writer->rows, rows->csv);
+    writer->row_count += rows->count;
+    for (size_t i = 0; i < writer->column_count; i++)
+        writer->columns[i].is_used |= rows->uses_column[i];
 }
 
 struct evd_input_table evd_input_writer_table(const struct evd_input_writer *writer, struct evd_arena *arena) {

@@ -34,6 +34,15 @@ void evd_input_begin_row(struct evd_input_writer *writer, evd_uuid study, struct
 void evd_input_add_cell(struct evd_input_writer *writer, struct evd_text cell, bool is_safe, struct evd_arena *scratch);
 void evd_input_end_row(struct evd_input_writer *writer);
 
+/** A writer with the same columns and no rows, in the same arena. It takes no further column. */
+struct evd_input_writer *evd_input_writer_like(const struct evd_input_writer *writer);
+
+/** A copy of its rows, wholly in the arena. */
+const struct evd_input_rows *evd_input_rows_of(const struct evd_input_writer *writer, struct evd_arena *arena);
+
+/** Appends the rows of a writer that had the same columns. */
+void evd_input_add_rows(struct evd_input_writer *writer, const struct evd_input_rows *rows);
+
 /** Without the empty columns, in the arena. */
 struct evd_input_table evd_input_writer_table(const struct evd_input_writer *writer, struct evd_arena *arena);
 

@@ -197,13 +197,24 @@ static void add_element(const struct evd_results_input *input, struct line line,
     if (!has_points && (line.result != NULL || is_own_line(input, line.element))) add_line(input, line, scratch);
 }
 
-void evd_results_input_add(struct evd_results_input *input, const struct evd_result_study *study,
-                           struct evd_arena *scratch) {
-    for (size_t at = 0; study->gold != NULL && !input->writer->is_too_large && at < study->elements.count; at++) {
+const struct evd_input_rows *evd_results_input_rows(const struct evd_results_input *input,
+                                                    const struct evd_result_study *study, struct evd_arena *arena,
+                                                    struct evd_arena *scratch) {
+    const struct evd_arena_mark before = evd_arena_mark(input->writer->arena);
+    struct evd_results_input alone = *input;
+    alone.writer = evd_input_writer_like(input->writer);
+    for (size_t at = 0; !alone.writer->is_too_large && at < study->elements.count; at++) {
         const struct evd_arena_mark mark = evd_arena_mark(scratch);
-        add_element(input, (struct line){.study = study, .element = &study->elements.items[at]}, scratch);
+        add_element(&alone, (struct line){.study = study, .element = &study->elements.items[at]}, scratch);
         evd_arena_rewind(scratch, mark);
     }
+    const struct evd_input_rows *rows = evd_input_rows_of(alone.writer, arena);
+    evd_arena_rewind(input->writer->arena, before);
+    return rows;
+}
+
+void evd_results_input_add(struct evd_results_input *input, const struct evd_input_rows *rows) {
+    evd_input_add_rows(input->writer, rows);
 }
 
 struct evd_input_table evd_results_input_table(const struct evd_results_input *input, struct evd_arena *arena) {

@@ -3,6 +3,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/identity/printed.h"
 #include "evidenced/synthesis/migrations/readers/outside_results.h"
 
@@ -14,9 +15,13 @@ struct evd_outside_data evd_outside_data_empty(const char *kind) {
     return data;
 }
 
-static void add_fact(struct evd_outside_data *data, evd_uuid study, struct evd_text fact) {
+static evd_uuid fact_id(evd_uuid study, struct evd_text fact) {
     const struct evd_text parts[] = {evd_uuid_part(&study), fact};
-    const evd_uuid id = evd_uuid_derive("outsideFact", parts, EVD_COUNT_OF(parts));
+    return evd_uuid_derive("outsideFact", parts, EVD_COUNT_OF(parts));
+}
+
+static void add_fact(struct evd_outside_data *data, evd_uuid study, struct evd_text fact) {
+    const evd_uuid id = fact_id(study, fact);
     evd_checklist_add_fact(&data->id, evd_uuid_part(&id));
 }
 
@@ -109,10 +114,9 @@ struct evd_outside_data evd_outside_data_of_rows(const struct evd_pooling *pooli
 }
 
 /* Only values count, so a new quote or note outdates nothing. */
-void evd_outside_data_add_study(struct evd_outside_data *data, const struct evd_result_study *study,
-                                struct evd_arena *scratch) {
-    if (study->gold == NULL) return;
-    data->study_count++;
+struct evd_uuids evd_outside_facts_of(const struct evd_result_study *study, struct evd_arena *arena,
+                                      struct evd_arena *scratch) {
+    struct evd_uuids facts = {0};
     for (size_t at = 0; at < study->elements.count; at++)
         for (size_t i = 0; i < study->elements.items[at].answer_count; i++) {
             const struct evd_annotation_revision *revision = study->elements.items[at].answers[i].revision;
@@ -120,6 +124,15 @@ void evd_outside_data_add_study(struct evd_outside_data *data, const struct evd_
                                                       .path = {revision->path.items, revision->path.count},
                                                       .value = revision->value};
             const struct evd_image image = evd_bson_encode(&evd_type_outside_answer, &answer, scratch);
-            add_fact(data, study->labelled->id, (struct evd_text){(const char *)image.bson, image.size_bytes});
+            *EVD_LIST_APPEND(scratch, facts) =
+                fact_id(study->labelled->id, (struct evd_text){(const char *)image.bson, image.size_bytes});
         }
+    facts.items = evd_arena_copy(arena, facts.items, facts.count * sizeof *facts.items);
+    return facts;
+}
+
+void evd_outside_data_add_study(struct evd_outside_data *data, struct evd_uuids facts) {
+    data->study_count++;
+    for (size_t i = 0; i < facts.count; i++)
+        evd_checklist_add_fact(&data->id, evd_uuid_part(&facts.items[i]));
 }

@@ -1,6 +1,7 @@
 /* Counts of studies, as a kind of synthesis. */
 #include "evidenced/synthesis/domain/counts_themes_outside/counts.h"
 
+#include "evidenced/records/digest.h"
 #include "evidenced/synthesis/domain/manuscript/results/counts.h"
 #include "evidenced/synthesis/formats/figures/count_figures.h"
 #include "synthesis/reports/counts_themes_outside/kind.h"
@@ -36,10 +37,20 @@ static struct evd_study_tally *tally_of(struct evd_synthesis_reading *reading) {
     return reading->state = evd_study_tally_new(counts, form, reading->arena);
 }
 
-static void add_study(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
-                      const struct evd_result_study *study, struct evd_arena *scratch) {
+static evd_uuid digest(struct evd_synthesis_reading *reading, struct evd_arena *scratch) {
+    return evd_digest_with(evd_uuid_nil(), &evd_type_count_definition, reading->synthesis->definition->counts, scratch);
+}
+
+static const void *summarise(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
+                             const struct evd_result_study *study, struct evd_arena *arena, struct evd_arena *scratch) {
     (void)form;
-    evd_study_tally_add(tally_of(reading), study, scratch);
+    return evd_counted_study_of(tally_of(reading), study, arena, scratch);
+}
+
+static void add_study(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
+                      const struct evd_labelled_study *study, const void *summary, struct evd_arena *scratch) {
+    (void)form;
+    evd_study_tally_add(tally_of(reading), study, summary, scratch);
 }
 
 static struct evd_outcome finish(struct evd_synthesis_reading *reading, struct evd_synthesis_result *result) {
@@ -88,6 +99,8 @@ const struct evd_synthesis_kind evd_synthesis_counts = {.is_of = is_of,
                                                         .check = check,
                                                         .check_references = check_references,
                                                         .reads = reads,
+                                                        .digest = digest,
+                                                        .summarise = summarise,
                                                         .add_study = add_study,
                                                         .finish = finish,
                                                         .write_methods = evd_counts_write_methods,

@@ -49,9 +49,14 @@ struct evd_synthesis_kind {
     unsigned parts;
     /* Does it need the final answers of this form? */
     bool (*reads)(const struct evd_synthesis_definition *definition, evd_uuid form);
-    /* For each included study of such a form, with or without gold. Only the study's label outlasts the call. */
+    /* These three go with `reads`. The first is a digest of all that `summarise` takes from the reading. */
+    evd_uuid (*digest)(struct evd_synthesis_reading *reading, struct evd_arena *scratch);
+    /* What it needs of an included study that has gold. This is cached, as `make` in reader/summaries.h describes. */
+    const void *(*summarise)(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
+                             const struct evd_result_study *study, struct evd_arena *arena, struct evd_arena *scratch);
+    /* For each included study; `summary` is NULL without gold. Only the study's label outlasts the call. */
     void (*add_study)(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
-                      const struct evd_result_study *study, struct evd_arena *scratch);
+                      const struct evd_labelled_study *study, const void *summary, struct evd_arena *scratch);
     /* Sets the kind's member of the result, and the text and groups of its summary. May fetch.
      * SizeLimitExceeded leaves this synthesis out of the report. */
     struct evd_outcome (*finish)(struct evd_synthesis_reading *reading, struct evd_synthesis_result *result);

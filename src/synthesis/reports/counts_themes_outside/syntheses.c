@@ -2,6 +2,7 @@
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 
 #include "evidenced/records/bson.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/retractions.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/themes.h"
@@ -32,6 +33,7 @@ struct evd_report_syntheses {
     struct evd_synthesis_result *results; /* parallel */
     size_t count;
     struct evd_report_figures figures;
+    bool has_left_out;
 };
 
 struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_report *report) {
@@ -85,7 +87,7 @@ static void leave_out(struct evd_report_syntheses *all, size_t at, struct evd_ou
                                                               : EVD_TEXT("Counts of studies"),
                                                   .left_out = refusal.detail};
     evd_arena_reset(&entry->arena);
-    entry->is_finished = true;
+    entry->is_finished = all->has_left_out = true;
     entry->outcome = refusal;
     all->results[at] = (struct evd_synthesis_result){
         .synthesis = all->results[at].synthesis, .summary = evd_arena_copy(&entry->arena, &summary, sizeof summary)};
@@ -105,16 +107,55 @@ static void limit_memory(struct evd_report_syntheses *all) {
                                 "bytes for the results of all syntheses"));
 }
 
-void evd_report_syntheses_add(const struct evd_report *report, const struct evd_result_form *form,
-                              const struct evd_result_study *study, struct evd_arena *scratch) {
-    for (size_t i = 0; report->syntheses != NULL && study->is_included && i < report->syntheses->count; i++) {
-        struct entry *entry = &report->syntheses->entries[i];
-        if (entry->is_finished || entry->kind->add_study == NULL || !reads(entry, form->id)) continue;
-        entry->kind->add_study(&entry->reading, form, study, scratch);
+/* A study's summary is an array, with each entry's own summary or NULL. */
+
+static bool takes_studies(const struct entry *entry, evd_uuid form) {
+    return !entry->is_finished && reads(entry, form);
+}
+
+static const void *make_summary(void *self, const struct evd_result_form *form, const struct evd_result_study *study,
+                                struct evd_arena *arena, struct evd_arena *scratch) {
+    const struct evd_report_syntheses *all = self;
+    if (!study->is_included) return NULL;
+    const void **summaries = EVD_NEW_ARRAY(arena, const void *, all->count);
+    for (size_t i = 0; study->gold != NULL && i < all->count; i++) {
+        struct entry *entry = &all->entries[i];
+        if (takes_studies(entry, form->id))
+            summaries[i] = entry->kind->summarise(&entry->reading, form, study, arena, scratch);
+    }
+    return (const void *)summaries;
+}
+
+static void append_summary(void *self, const struct evd_result_form *form, const struct evd_result_study *study,
+                           const void *summary) {
+    struct evd_report_syntheses *all = self;
+    const void *const *summaries = summary;
+    for (size_t i = 0; i < all->count; i++) {
+        struct entry *entry = &all->entries[i];
+        if (!takes_studies(entry, form->id)) continue;
+        entry->kind->add_study(&entry->reading, form, study->labelled, summaries[i],
+                               evd_call_arena(entry->reading.call));
         if (study->is_retracted && study->gold != NULL)
             evd_synthesis_note_retracted(&entry->reading, study->labelled->id, study->labelled->label);
-        limit_memory(report->syntheses);
+        limit_memory(all);
     }
+}
+
+struct evd_summariser evd_report_syntheses_summariser(const struct evd_report *report, evd_uuid form) {
+    struct evd_report_syntheses *all = report->syntheses;
+    evd_uuid context = evd_uuid_derive("syntheses", NULL, 0);
+    for (size_t i = 0; i < all->count; i++) {
+        struct entry *entry = &all->entries[i];
+        const evd_uuid own = takes_studies(entry, form)
+                                 ? entry->kind->digest(&entry->reading, evd_call_arena(entry->reading.call))
+                                 : evd_uuid_nil();
+        context = evd_made_id("synthesis", context, own, 0);
+    }
+    return (struct evd_summariser){.make = make_summary,
+                                   .append = append_summary,
+                                   .self = all,
+                                   .context = context,
+                                   .is_partial = &all->has_left_out};
 }
 
 /* Computes it once. */

@@ -6,6 +6,7 @@
 #include "evidenced/synthesis/domain/counts_themes_outside/views.h"
 #include "evidenced/synthesis/domain/manuscript/builder.h"
 #include "synthesis/reports/paper/paper.h"
+#include "synthesis/reports/reader/summaries.h"
 
 /** Sets report->syntheses: the one in the path, or else all. Fetches. NotFound for that one; StoreCorrupt. */
 struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_report *report);
@@ -13,9 +14,8 @@ struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_r
 /** Does one of them read this form? False for a report without syntheses. */
 bool evd_report_syntheses_need(const struct evd_report *report, evd_uuid form);
 
-/** Give a study to those that read its form. */
-void evd_report_syntheses_add(const struct evd_report *report, const struct evd_result_form *form,
-                              const struct evd_result_study *study, struct evd_arena *scratch);
+/** The summariser that gives a form's studies to the syntheses that read it. It uses the attempt's arena as scratch. */
+struct evd_summariser evd_report_syntheses_summariser(const struct evd_report *report, evd_uuid form);
 
 /**
  * After those forms were visited: the results, which last as long as report->totals. Computed once. May fetch.

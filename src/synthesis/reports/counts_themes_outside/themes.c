@@ -43,10 +43,22 @@ static struct evd_statements *statements_of(struct evd_synthesis_reading *readin
     return reading->state;
 }
 
-static void add_study(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
-                      const struct evd_result_study *study, struct evd_arena *scratch) {
+/* Grouping a statement changes no summary. */
+static evd_uuid digest(struct evd_synthesis_reading *reading, struct evd_arena *scratch) {
     (void)scratch;
-    evd_statements_add(statements_of(reading), form, study);
+    return evd_uuid_derive("themedQuestion", &reading->synthesis->definition->themes->question, 1);
+}
+
+static const void *summarise(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
+                             const struct evd_result_study *study, struct evd_arena *arena, struct evd_arena *scratch) {
+    (void)scratch;
+    return evd_study_statements_of(reading->synthesis->definition->themes->question, form, study, arena);
+}
+
+static void add_study(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
+                      const struct evd_labelled_study *study, const void *summary, struct evd_arena *scratch) {
+    (void)scratch;
+    evd_statements_add(statements_of(reading), form, study, summary);
 }
 
 static struct evd_outcome finish(struct evd_synthesis_reading *reading, struct evd_synthesis_result *result) {
@@ -94,6 +106,8 @@ const struct evd_synthesis_kind evd_synthesis_themes = {.is_of = is_of,
                                                         .check = check,
                                                         .check_references = check_references,
                                                         .reads = reads,
+                                                        .digest = digest,
+                                                        .summarise = summarise,
                                                         .add_study = add_study,
                                                         .finish = finish,
                                                         .add_findings = evd_check_themes,

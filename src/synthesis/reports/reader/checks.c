@@ -115,7 +115,7 @@ struct evd_report_checks *evd_report_checks_new(struct evd_call *call, const str
     read_members(call, reading);
     read_duplicates(call, reading);
     read_copies(call, reading);
-    evd_check_model_runs(call, reading->workflow, &reading->checks);
+    reading->runs = evd_report_runs_read(call, reading->workflow, UINT64_MAX, report->totals);
     return reading;
 }
 
@@ -155,6 +155,7 @@ void evd_report_checks_add(struct evd_call *call, struct evd_report_checks *read
         if (whole[i] != NULL) study.stored = whole[i];
         read_authors(call, &reading->checks, &study);
         evd_study_checks_add(&reading->studies, &study);
+        evd_run_results_add(&reading->runs, study.stored, evd_call_arena(call));
         evd_study_labels_add(&reading->labels, studies.items[i].labelled, reading->checks.arena);
     }
 }
@@ -279,6 +280,7 @@ struct evd_review_checks evd_report_findings(struct evd_call *call, const struct
     struct evd_report_checks *reading = report->checks;
     assert(reading != NULL);
     struct evd_checklist *checklist = reading->checks.checklist;
+    evd_check_model_runs(call, &reading->runs, &reading->checks);
     evd_check_unsearched(&reading->checks, reading->unsearched);
     evd_study_checks_finish(&reading->studies);
     const bool has_finals = (report->request.parts & EVD_REPORT_FINAL_RESULTS) != 0;

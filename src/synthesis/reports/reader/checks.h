@@ -4,12 +4,14 @@
 
 #include "evidenced/domain/references/unsearched.h"
 #include "evidenced/synthesis/domain/checks/studies.h"
+#include "evidenced/workflow/readings.h"
 #include "synthesis/reports/reader/parts.h"
 
 struct evd_report_checks {
     struct evd_checks checks;
     struct evd_study_checks studies;
     struct evd_unsearched unsearched;
+    struct evd_run_results runs;
     struct evd_study_labels labels;              /* of all studies, because any may be named later */
     const struct evd_workflow *workflow;         /* the current one */
     const struct evd_membership *const *members; /* former ones too */

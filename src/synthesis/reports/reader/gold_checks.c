@@ -14,6 +14,7 @@
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/draft_copies.h"
+#include "evidenced/workflow/form_digest.h"
 #include "evidenced/workflow/link.h"
 #include "evidenced/workflow/resolution.h"
 #include "evidenced/workflow/review.h"
@@ -63,11 +64,8 @@ struct evd_gold_checks *evd_gold_checks_new(struct evd_call *call, const struct 
     evd_reader_fetch(call);
     if (head != NULL) { /* only a form without work is deleted */
         checks->comparison = evd_comparison_read(call, head);
-        checks->head_digest = evd_digest_with(evd_uuid_nil(), &evd_type_form, head, arena);
+        checks->head_digest = evd_form_digest(head, checks->comparison.history, arena);
     }
-    for (size_t i = 0; i < checks->comparison.history.count; i++)
-        checks->head_digest = evd_digest_with(checks->head_digest, &evd_type_definition_event,
-                                              checks->comparison.history.events[i], arena);
     /* Only the studies of an analysed form have their arms' former names. */
     const evd_uuid name = evd_made_id("checks", form->id, form->id, evd_report_analyses_need(report, form));
     evd_summarisers_add(

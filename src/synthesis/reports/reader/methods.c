@@ -11,6 +11,7 @@
 #include "evidenced/migrations/readers/workflow/untracked_exposure.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/decision_copy.h"
 #include "evidenced/workflow/gold_standing.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/import_rows.h"
@@ -31,11 +32,12 @@ enum { EXPECTED_COUNTERS = 256, BATCH_STUDIES = 100, BATCH_ANSWERS = 20000 };
 
 struct evd_report_methods {
     struct evd_report *report;
-    struct evd_decision_copy *decisions;
+    struct evd_decision_copy **decisions; /* by profile */
+    struct evd_run_results runs;
     struct evd_uuid_map counters;
     struct evd_uuids *extracted;   /* by form: the ids of its studies that have gold */
     struct evd_uuid_map contacted; /* the studies with a logged contact */
-    struct evd_uuid_map exposed;   /* by session: the first version for which its client declared an exposure */
+    struct evd_uuid_map exposed;   /* from evd_first_exposures_read */
 };
 
 /* The stage whose order and closure are described for a profile: a closed one if there is any. NULL without a stage. */
@@ -58,22 +60,24 @@ static struct evd_text reasons_of(const struct evd_profile_definition *definitio
 }
 
 struct evd_report_methods *evd_report_methods_new(struct evd_call *call, struct evd_report *report,
-                                                  struct evd_decision_copy *decisions) {
+                                                  const struct evd_copy_walk *studies) {
     assert(report->rules != NULL);
     const struct evd_flow_rules *rules = report->rules;
     struct evd_arena *arena = report->totals;
     struct evd_report_methods *draft = EVD_NEW(arena, struct evd_report_methods);
     struct evd_methods *methods = &report->methods;
     draft->report = report;
-    draft->decisions = decisions;
+    draft->decisions = EVD_NEW_ARRAY(arena, struct evd_decision_copy *, rules->count);
     evd_uuid_map_init(&draft->counters, arena, EXPECTED_COUNTERS);
     evd_uuid_map_init(&draft->contacted, arena, 1);
     evd_contacted_studies_read(call, &draft->contacted);
+    draft->runs = evd_report_runs_read(call, report->workflow, report->request.stamp, arena);
     methods->screening_count = rules->count;
     methods->screenings = EVD_NEW_ARRAY(arena, struct evd_methods_screening, rules->count);
     for (size_t i = 0; i < rules->count; i++) {
         const struct evd_profile *profile = rules->profiles[i].head;
         struct evd_methods_screening *screening = &methods->screenings[i];
+        draft->decisions[i] = evd_decision_copy_new(call, evd_copy_walk_id(studies), profile->base.id, arena);
         screening->is_full_text = i > 0 || !rules->screens;
         const struct evd_stage_rules *stage = stage_of(rules->workflow, profile);
         if (stage != NULL) evd_stopping_report_init(&screening->priority, stage, arena);
@@ -98,32 +102,6 @@ struct evd_report_methods *evd_report_methods_new(struct evd_call *call, struct 
 }
 
 /* Screening. */
-
-/* The votes, then those that they corrected, and so on: one store call for each step back. */
-static void prefetch_votes(struct evd_call *call, struct evd_decision_copy *copy, const struct evd_profile *profile,
-                           struct evd_cut_studies studies) {
-    const struct evd_decision **votes =
-        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, studies.count *(EVD_PREFETCHED_PEOPLE + 1));
-    size_t count = 0;
-    for (size_t i = 0; i < studies.count; i++) {
-        const struct evd_profile_summary *entry = evd_screening_find(studies.items[i].screened, profile->base.id);
-        const struct evd_uuids rated = evd_screening_rated_decisions(entry, evd_call_arena(call));
-        for (size_t at = 0; at < rated.count && at < EVD_PREFETCHED_PEOPLE; at++)
-            evd_decision_copy_want(copy, rated.items[at], &votes[count++]);
-        if (entry->adjudication != NULL) evd_decision_copy_want(copy, entry->adjudication->decision, &votes[count++]);
-    }
-    while (count > 0) {
-        size_t fetched = count;
-        evd_reader_fetch(call);
-        count = 0;
-        for (size_t i = 0; i < fetched; i++) {
-            const struct evd_decision *vote = votes[i];
-            if (vote == NULL) continue;
-            evd_decision_copy_add(copy, vote);
-            evd_decision_copy_want(copy, vote->previous, &votes[count++]);
-        }
-    }
-}
 
 static struct evd_methods_votes read_votes(struct evd_call *call, const struct evd_profile *profile,
                                            const struct evd_study *study) {
@@ -216,8 +194,13 @@ static void add_priority(struct evd_call *call, struct evd_report *report, size_
 }
 
 void evd_report_methods_add(struct evd_call *call, struct evd_report_methods *draft, struct evd_cut_studies studies) {
+    const struct evd_study **screened = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, studies.count);
+    for (size_t i = 0; i < studies.count; i++) {
+        screened[i] = studies.items[i].screened;
+        evd_run_results_add(&draft->runs, screened[i], evd_call_arena(call));
+    }
     for (size_t i = 0; i < draft->report->rules->count; i++) {
-        prefetch_votes(call, draft->decisions, draft->report->rules->profiles[i].head, studies);
+        evd_decision_copy_prefetch(draft->decisions[i], screened, studies.count);
         add_priority(call, draft->report, i, studies);
     }
     for (size_t i = 0; i < studies.count; i++)
@@ -226,23 +209,10 @@ void evd_report_methods_add(struct evd_call *call, struct evd_report_methods *dr
 
 /* Extraction. */
 
-static void read_exposures(struct evd_call *call, struct evd_report_methods *draft) {
-    struct evd_arena *arena = draft->report->totals;
-    evd_uuid_map_init(&draft->exposed, arena, EXPECTED_COUNTERS);
-    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_exposures_of_session); evd_batch_next(call, &batch);)
-        for (size_t i = 0; i < batch.count; i++) { /* a session's are in the order of its versions */
-            const struct evd_exposure *exposure = batch.records[i];
-            if (exposure->base.stamp <= draft->report->request.stamp &&
-                evd_uuid_map_get(&draft->exposed, exposure->session) == NULL)
-                evd_uuid_map_put(&draft->exposed, exposure->session,
-                                 evd_arena_copy(arena, &exposure->version_seq, sizeof exposure->version_seq));
-        }
-}
-
 static enum evd_exposure_class read_class(struct evd_call *call, const struct evd_report_methods *draft,
                                           const struct evd_form_session_version *version) {
-    const int64_t *exposed = evd_uuid_map_get(&draft->exposed, version->session);
-    enum evd_exposure_class class = evd_counted_complete_class(version, exposed == NULL ? 0 : *exposed);
+    enum evd_exposure_class class =
+        evd_counted_complete_class(version, evd_first_exposure_of(&draft->exposed, version->session));
     bool is_in_doubt =
         class == EVD_EXPOSURE_INDEPENDENT && version->base.stamp > evd_untracked_access_read(call, version);
     return is_in_doubt ? EVD_EXPOSURE_UNKNOWN : class;
@@ -513,11 +483,12 @@ static void add_extractions(struct evd_call *call, const struct evd_report_metho
 void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods *draft) {
     struct evd_report *report = draft->report;
     assert(report->counted.flow != NULL);
-    evd_decision_copy_finish(draft->decisions);
+    for (size_t i = 0; i < report->rules->count; i++)
+        evd_decision_copy_finish(draft->decisions[i]);
     report->methods.flow = report->counted.flow;
     report->methods.previous_end_ms = report->counted.previous_end_ms;
-    report->methods.model_runs = evd_reported_runs_read(call, report->workflow, report->request.stamp, report->totals);
-    if (report->form_count > 0) read_exposures(call, draft);
+    report->methods.model_runs = evd_reported_runs_read(call, &draft->runs, report->request.stamp);
+    if (report->form_count > 0) draft->exposed = evd_first_exposures_read(call, report->request.stamp, report->totals);
     for (size_t form = 0; form < report->form_count; form++)
         add_extractions(call, draft, form);
 }

@@ -3,7 +3,7 @@
 #define SYNTHESIS_REPORTS_READER_PARTS_H
 
 #include "evidenced/synthesis/domain/checks/gold.h"
-#include "synthesis/reports/reader/record_copy.h"
+#include "evidenced/workflow/record_copy.h"
 #include "synthesis/reports/reader/summaries.h"
 
 /*
@@ -46,7 +46,7 @@ void evd_report_lists_add(struct evd_report *report, struct evd_cut_studies stud
 void evd_report_lists_finish(struct evd_call *call, struct evd_report *report);
 
 struct evd_report_methods *evd_report_methods_new(struct evd_call *call, struct evd_report *report,
-                                                  struct evd_decision_copy *decisions);
+                                                  const struct evd_copy_walk *studies);
 void evd_report_methods_add(struct evd_call *call, struct evd_report_methods *draft, struct evd_cut_studies studies);
 void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods *draft);
 

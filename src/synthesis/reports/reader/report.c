@@ -156,7 +156,7 @@ static void add_studies(struct walk *walk, struct evd_records batch) {
 static void read_citations(struct walk *walk) {
     struct evd_report_checks *checks = walk->report->checks;
     if (walk->flow.tally == NULL && checks == NULL) return;
-    struct evd_copy_walk *citations = evd_copy_walk_new(walk->call, walk->report, EVD_COPY_OF_CITATIONS);
+    struct evd_copy_walk *citations = evd_copy_walk_new(walk->call, EVD_COPY_OF_CITATIONS, walk->report->totals);
     for (struct evd_records batch; evd_copy_walk_next(citations, &batch);) {
         for (size_t i = 0; walk->flow.tally != NULL && i < batch.count; i++)
             evd_flow_walk_add_citation(&walk->flow, batch.items[i]);
@@ -229,9 +229,7 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
     if (report->form_count > 0) evd_report_gold_heads_read(call, report);
     if (has_any(report, EVD_REPORT_LISTS)) evd_report_lists_begin(report);
     struct evd_copy_walk *studies = evd_report_study_walk(call, report);
-    if (has_any(report, EVD_REPORT_METHODS))
-        walk.methods =
-            evd_report_methods_new(call, report, evd_decision_copy_new(call, report, evd_copy_walk_id(studies)));
+    if (has_any(report, EVD_REPORT_METHODS)) walk.methods = evd_report_methods_new(call, report, studies);
     if (has_any(report, EVD_REPORT_CHECKS)) report->checks = evd_report_checks_new(call, report);
     for (struct evd_records batch; evd_copy_walk_next(studies, &batch);)
         add_studies(&walk, batch);
@@ -307,7 +305,6 @@ static struct evd_gold_batch visit_batch(struct visit *visit, struct evd_gold_cu
         evd_study_summaries_make(call, &visit->summarisers, study, &summaries[i]);
         evd_study_summaries_append(&visit->summarisers, study, &summaries[i]);
         if (visit->checks != NULL) evd_gold_checks_add_work(call, visit->checks, &batch, i);
-        evd_report_syntheses_add(report, form, study, evd_call_arena(call));
         evd_reader_scope_end(call, &scope);
         const struct evd_arena_mark mark = evd_arena_mark(evd_call_arena(call));
         if (visit->visitor.visit != NULL) visit->visitor.visit(visit->visitor.self, form, study);
@@ -322,7 +319,9 @@ struct evd_outcome evd_report_visit(struct evd_call *call, const struct evd_repo
     struct evd_reader_scope whole = evd_reader_scope_inherit(call);
     struct visit visit = {
         .call = call, .report = report, .visitor = visitor, .summarisers = evd_report_summarisers(report, form)};
-    visit.summarisers.needs_answers = visitor.visit != NULL || evd_report_syntheses_need(report, form->results.id);
+    visit.summarisers.needs_answers = visitor.visit != NULL;
+    if (evd_report_syntheses_need(report, form->results.id))
+        evd_summarisers_add(&visit.summarisers, evd_report_syntheses_summariser(report, form->results.id));
     if (visitor.summariser != NULL) evd_summarisers_add(&visit.summarisers, *visitor.summariser);
     if (report->checks != NULL) visit.checks = evd_gold_checks_new(call, report, &visit.summarisers);
     struct evd_gold_batch batch = {0};

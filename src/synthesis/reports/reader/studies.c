@@ -51,8 +51,8 @@ static bool may_have_lost_inclusion(struct evd_call *call, const struct evd_repo
 struct evd_copy_walk *evd_report_study_walk(struct evd_call *call, const struct evd_report *report) {
     if ((report->request.parts & EVD_REPORT_INCLUDED_ONLY) == 0 || !forms_need_inclusion(report) ||
         may_have_lost_inclusion(call, report))
-        return evd_copy_walk_new(call, report, EVD_COPY_OF_STUDIES);
+        return evd_copy_walk_new(call, EVD_COPY_OF_STUDIES, report->totals);
     const struct evd_scan scan = {
         .index = EVD_INDEX_screened_studies, .equal = &included, .equal_count = 1, .limit = EVD_BATCH_RECORDS};
-    return evd_copy_walk_of(call, report, (struct evd_batch){.scan = scan});
+    return evd_copy_walk_of(call, (struct evd_batch){.scan = scan}, report->totals);
 }

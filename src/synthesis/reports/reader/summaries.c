@@ -1,22 +1,12 @@
 #include "synthesis/reports/reader/summaries.h"
 
 #include "evidenced/base/array.h"
-#include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/analysis/study_summary.h"
 #include "synthesis/reports/analyses/analyses.h"
 
 #include <assert.h>
-
-evd_uuid evd_digest_with(evd_uuid earlier, const struct evd_type *type, const void *record, struct evd_arena *scratch) {
-    const struct evd_arena_mark mark = evd_arena_mark(scratch);
-    const struct evd_image image = evd_bson_encode(type, record, scratch);
-    const struct evd_text parts[] = {evd_uuid_part(&earlier), {(const char *)image.bson, image.size_bytes}};
-    const evd_uuid digest = evd_uuid_derive(type->name, parts, EVD_COUNT_OF(parts));
-    evd_arena_rewind(scratch, mark);
-    return digest;
-}
 
 evd_uuid evd_digest_with_study(evd_uuid earlier, const struct evd_result_study *study, struct evd_arena *scratch) {
     earlier = evd_digest_with(earlier, &evd_type_study, study->study, scratch);

@@ -8,11 +8,12 @@
 #ifndef SYNTHESIS_REPORTS_READER_SUMMARIES_H
 #define SYNTHESIS_REPORTS_READER_SUMMARIES_H
 
+#include "evidenced/records/digest.h"
 #include "synthesis/reports/reader/report.h"
 
 struct evd_summariser {
     /** Wholly in `arena`; NULL: none. It must not depend on the caller, the cut, the gold's state and disputes,
-     * `is_retracted` or `answered_seq`. */
+     * or `is_retracted`. Only that of the syntheses may read `answered_seq`, which other reports may leave unset. */
     const void *(*make)(void *self, const struct evd_result_form *form, const struct evd_result_study *study,
                         struct evd_arena *arena, struct evd_arena *scratch);
     /** The study may lack its elements and tables. */
@@ -24,7 +25,7 @@ struct evd_summariser {
     const bool *is_partial; /* while this is true, `make` leaves something out, which must not be cached; may be NULL */
 };
 
-enum { EVD_MOST_SUMMARISERS = 4 };
+enum { EVD_MOST_SUMMARISERS = 5 };
 
 /* The summarisers of one form. */
 struct evd_summarisers {
@@ -62,10 +63,7 @@ struct evd_gold_batch evd_gold_batch_read_for(struct evd_call *call, const struc
                                               const struct evd_summarisers *summarisers, struct evd_gold_cursor cursor,
                                               struct evd_study_summaries **ret_summaries);
 
-/** A digest of `earlier` and of the struct as it would be stored. */
-evd_uuid evd_digest_with(evd_uuid earlier, const struct evd_type *type, const void *record, struct evd_arena *scratch);
-
-/** Likewise, of the Study and its gold. */
+/** A digest of `earlier`, the Study and its gold. */
 evd_uuid evd_digest_with_study(evd_uuid earlier, const struct evd_result_study *study, struct evd_arena *scratch);
 
 #endif

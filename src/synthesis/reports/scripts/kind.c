@@ -1,6 +1,8 @@
 /* A script, or an old outside result that is presented as one, as a kind of synthesis. */
 #include "synthesis/reports/counts_themes_outside/kind.h"
 
+#include "evidenced/records/digest.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/identity/script.h"
 #include "evidenced/synthesis/domain/manuscript/results/outside.h"
@@ -99,18 +101,57 @@ static bool needs_input(const struct evd_synthesis_reading *reading, const struc
     return evd_reading_is_alone(reading) || copy_of(definition, definition->inputs.items[at].name) != NULL;
 }
 
-static void add_study(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
-                      const struct evd_result_study *study, struct evd_arena *scratch) {
+/* NULL unless the report needs that input from this form. */
+static struct evd_results_input *results_of(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
+                                            size_t at) {
     struct collected *collected = collected_of(reading);
-    if (reading->synthesis->definition->outside != NULL)
-        evd_outside_data_add_study(&collected->answers, study, scratch);
-    for (size_t i = 0; i < collected->definition->inputs.count; i++) {
-        const struct evd_script_input *input = &collected->definition->inputs.items[i];
-        if (!evd_uuid_equal(input->form, form->id) || !needs_input(reading, collected->definition, i)) continue;
-        if (collected->results[i] == NULL)
-            collected->results[i] = evd_results_input_new(form, input->outcome, reading->arena);
-        evd_results_input_add(collected->results[i], study, scratch);
+    const struct evd_script_input *input = &collected->definition->inputs.items[at];
+    if (!evd_uuid_equal(input->form, form->id) || !needs_input(reading, collected->definition, at)) return NULL;
+    if (collected->results[at] == NULL)
+        collected->results[at] = evd_results_input_new(form, input->outcome, reading->arena);
+    return collected->results[at];
+}
+
+struct study_summary {
+    struct evd_uuids facts;               /* for an old result */
+    const struct evd_input_rows **inputs; /* as `results_of` */
+};
+
+/* A new run, or an edited text, changes no summary. */
+static evd_uuid digest(struct evd_synthesis_reading *reading, struct evd_arena *scratch) {
+    const struct evd_script_definition *definition = collected_of(reading)->definition;
+    evd_uuid inputs =
+        evd_made_id("scriptInputs", evd_uuid_nil(), evd_uuid_nil(), reading->synthesis->definition->outside != NULL);
+    for (size_t i = 0; i < definition->inputs.count; i++) {
+        inputs = evd_digest_with(inputs, &evd_type_script_input, &definition->inputs.items[i], scratch);
+        inputs = evd_made_id("neededInput", inputs, evd_uuid_nil(), needs_input(reading, definition, i));
     }
+    return inputs;
+}
+
+static const void *summarise(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
+                             const struct evd_result_study *study, struct evd_arena *arena, struct evd_arena *scratch) {
+    const size_t count = collected_of(reading)->definition->inputs.count;
+    struct study_summary *summary = EVD_NEW(arena, struct study_summary);
+    if (reading->synthesis->definition->outside != NULL) summary->facts = evd_outside_facts_of(study, arena, scratch);
+    summary->inputs = EVD_NEW_ARRAY(arena, const struct evd_input_rows *, count);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_results_input *results = results_of(reading, form, i);
+        if (results != NULL) summary->inputs[i] = evd_results_input_rows(results, study, arena, scratch);
+    }
+    return summary;
+}
+
+static void add_study(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
+                      const struct evd_labelled_study *study, const void *made, struct evd_arena *scratch) {
+    struct collected *collected = collected_of(reading);
+    const struct study_summary *summary = made;
+    (void)study, (void)scratch;
+    if (summary == NULL) return;
+    if (reading->synthesis->definition->outside != NULL)
+        evd_outside_data_add_study(&collected->answers, summary->facts);
+    for (size_t i = 0; i < collected->definition->inputs.count; i++)
+        if (summary->inputs[i] != NULL) evd_results_input_add(results_of(reading, form, i), summary->inputs[i]);
 }
 
 /* The result. These functions return false if a file of the run is missing or damaged. */
@@ -245,6 +286,8 @@ const struct evd_synthesis_kind evd_synthesis_outside = {
     .check_references = check_references,
     .parts = EVD_REPORT_ANALYSES,
     .reads = reads,
+    .digest = digest,
+    .summarise = summarise,
     .add_study = add_study,
     .finish = finish,
     .add_findings = evd_script_add_findings,

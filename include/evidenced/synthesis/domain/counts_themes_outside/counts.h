@@ -36,9 +36,14 @@ struct evd_study_tally;
 struct evd_study_tally *evd_study_tally_new(const struct evd_count_definition *counts,
                                             const struct evd_result_form *form, struct evd_arena *arena);
 
-/** Add each included study once. Borrows its label. */
-void evd_study_tally_add(struct evd_study_tally *tally, const struct evd_result_study *study,
-                         struct evd_arena *scratch);
+/** The categories of a study that has gold, wholly in `arena`. They serve every tally of the same count and form. */
+const struct evd_counted_study *evd_counted_study_of(const struct evd_study_tally *tally,
+                                                     const struct evd_result_study *study, struct evd_arena *arena,
+                                                     struct evd_arena *scratch);
+
+/** Add each included study once. Borrows its label. `counted` is NULL for a study without gold. */
+void evd_study_tally_add(struct evd_study_tally *tally, const struct evd_labelled_study *study,
+                         const struct evd_counted_study *counted, struct evd_arena *scratch);
 
 /**
  * The result without its sentence and note, and a group of `summary` for each cell. It has a `problem` instead of

@@ -23,9 +23,17 @@ struct evd_statements;
 /** Borrows the grouping, which passed the check. Lives in the arena. */
 struct evd_statements *evd_statements_new(const struct evd_theme_grouping *grouping, struct evd_arena *arena);
 
-/** Copies an included study's statements. Equal words in one study are one statement, with the quotes of all. */
+/** The answers that a study's gold gives to the question, wholly in the arena. */
+const struct evd_study_statements *evd_study_statements_of(struct evd_text question, const struct evd_result_form *form,
+                                                           const struct evd_result_study *study,
+                                                           struct evd_arena *arena);
+
+/**
+ * Copies an included study's statements. Equal words in one study are one statement, with the quotes of all. `given` is
+ * NULL for a study without gold.
+ */
 void evd_statements_add(struct evd_statements *statements, const struct evd_result_form *form,
-                        const struct evd_result_study *study);
+                        const struct evd_labelled_study *study, const struct evd_study_statements *given);
 
 /** Sets the themes of the result, and the text and groups of its summary. SizeLimitExceeded. */
 struct evd_outcome evd_statements_finish(struct evd_statements *statements, struct evd_synthesis_result *result,

@@ -31,8 +31,15 @@ struct evd_results_input;
 /** Borrows the form and the outcome's present label, which is unique in the form, or empty for all outcomes. */
 struct evd_results_input *evd_results_input_new(const struct evd_result_form *form, struct evd_text outcome,
                                                 struct evd_arena *arena);
-void evd_results_input_add(struct evd_results_input *input, const struct evd_result_study *study,
-                           struct evd_arena *scratch);
+
+/**
+ * The rows of a study that has gold, wholly in `arena`, which must not be the input's. They serve every input of the
+ * same form and outcome.
+ */
+const struct evd_input_rows *evd_results_input_rows(const struct evd_results_input *input,
+                                                    const struct evd_result_study *study, struct evd_arena *arena,
+                                                    struct evd_arena *scratch);
+void evd_results_input_add(struct evd_results_input *input, const struct evd_input_rows *rows);
 struct evd_input_table evd_results_input_table(const struct evd_results_input *input, struct evd_arena *arena);
 
 /** The table as the text of data/NAME.csv, with `all_columns` (see outdated.h). In the arena. */

@@ -37,9 +37,10 @@ struct evd_outside_data evd_outside_data_of_rows(const struct evd_pooling *pooli
 /** Without studies. Its id is not nil, and differs by `kind`. */
 struct evd_outside_data evd_outside_data_empty(const char *kind);
 
-/** Adds a study's final answers, if it has any. */
-void evd_outside_data_add_study(struct evd_outside_data *data, const struct evd_result_study *study,
-                                struct evd_arena *scratch);
+/** The ids of the final answers of a study that has gold, in `arena`. */
+struct evd_uuids evd_outside_facts_of(const struct evd_result_study *study, struct evd_arena *arena,
+                                      struct evd_arena *scratch);
+void evd_outside_data_add_study(struct evd_outside_data *data, struct evd_uuids facts);
 
 /**
  * Sets result->outside, result->script without its inputs, and the summary, in the arena. Give `data`, or else the

@@ -1,18 +1,28 @@
-#include "synthesis/reports/reader/record_copy.h"
+/*
+ * Stamps tell a copy's records from the changed ones. A copy is made from one snapshot, and notes the stamp up to which
+ * that snapshot was final (runtime/seal.h). Any later write of a record has a higher stamp. So a walk reads the records
+ * above that stamp from its own snapshot, and takes the rest from the copy.
+ *
+ * For example, a copy is final up to 100, and holds study A at 90 and B at 103. A vote then writes A at 110. The next
+ * walk reads A and B from the store, and no other study. A walk whose snapshot lacks B at 103 is older than the copy,
+ * and cannot use it.
+ */
+#include "evidenced/workflow/record_copy.h"
 
+#include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/records/digest.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/runtime/copy.h"
+#include "evidenced/records/list.h"
 #include "evidenced/runtime/result_cache.h"
-#include "evidenced/runtime/watermark.h"
-#include "export/stream/cut.h"
-#include "synthesis/reports/reader/summaries.h"
+#include "evidenced/runtime/seal.h"
+#include "evidenced/workflow/change_feed.h"
 
 #include <assert.h>
 
 /* A copy is made again once an eighth of its records, and a few, have changed. */
-enum { CHANGED_DIVISOR = 8, FEW_CHANGES = 4, MOST_CHANGED_BYTES = 16 * EVD_MIB, EXPECTED_DECISIONS = 16384 };
+enum { CHANGED_DIVISOR = 8, FEW_CHANGES = 4, MOST_CHANGED_BYTES = 16 * EVD_MIB };
 
 /* A record with its place in the index. */
 struct item {
@@ -25,8 +35,8 @@ struct item {
 struct copy {
     struct item *first;
     size_t count;
-    evd_stamp sealed; /* it has every commit up to this stamp, */
-    evd_stamp newest; /* and none after this one */
+    evd_stamp final;        /* it has every commit up to this stamp */
+    struct evd_uuids later; /* its records above that stamp */
 };
 
 struct kind {
@@ -40,6 +50,7 @@ struct evd_copy_walk {
     struct evd_call *call;
     const struct kind *kind;
     struct evd_arena *arena;
+    evd_uuid group; /* not nil: only the items of this one */
     evd_uuid key, id;
     /* From the store. */
     struct evd_batch batch;
@@ -80,6 +91,18 @@ static const void *reduce_citation(const void *record, struct evd_arena *arena, 
     return citation;
 }
 
+static const void *reduce_reading(const void *record, struct evd_arena *arena, struct item *ret_item) {
+    struct evd_reading *reading = evd_arena_copy(arena, record, sizeof *reading);
+    *ret_item = (struct item){.group = reading->run, .id = reading->base.id, .place = reading->random_key};
+    reading->reason = reading->sentence = reading->review_note = (struct evd_text){0};
+    return reading;
+}
+
+static const struct kind of_readings = {.type = &evd_type_reading,
+                                        .index = EVD_INDEX_readings,
+                                        .changes = EVD_INDEX_changed_readings,
+                                        .reduce = reduce_reading};
+
 static const struct kind kinds[] = {[EVD_COPY_OF_STUDIES] = {.type = &evd_type_study,
                                                              .index = EVD_INDEX_all_studies,
                                                              .changes = EVD_INDEX_changed_studies,
@@ -115,13 +138,6 @@ static struct item *item_new(const struct evd_copy_walk *walk, const void **reco
 
 /* Beginning. */
 
-/* A watermark that is lower was set under a wrong date, and new stamps may be below it. */
-static bool has_sealed_present(const struct evd_call *call, const struct evd_report *report) {
-    return evd_result_cache_serves(call) && call->cut.is_sealed && report->request.stamp == call->cut.stamp &&
-           evd_call_argument(call, &evd_parameter_as_of).count == 0 &&
-           evd_watermark_get(call->runtime, call->now_ms) >= call->cut.stamp;
-}
-
 /* An undo deletes citations, and so does an import that rolls back. Nothing else does. */
 static bool deletes_citations(const struct evd_operation *operation) {
     return operation->kind.value == EVD_OPERATION_IMPORT_UNDO ||
@@ -129,16 +145,13 @@ static bool deletes_citations(const struct evd_operation *operation) {
 }
 
 /*
- * Stamps show neither a deleted record nor one that a dump brought back, so the key changes with each load, and with
- * each operation that deletes citations. Nil while one is running.
+ * Stamps show no deleted record, none that a dump or a backup brought back, and none that was written after the clock
+ * was set back. So the key changes with each of those. Nil while an operation is deleting citations.
  */
-static evd_uuid key_of(struct evd_call *call, enum evd_copy_kind kind) {
-    const struct evd_known_project *project;
-    EVD_WANT(call, KNOWN_PROJECT, call->ids.project, &project);
-    evd_reader_fetch(call);
-    if (project == NULL) return evd_uuid_nil();
-    evd_uuid key = evd_made_id(kinds[kind].type->name, call->ids.project, evd_uuid_nil(), (uint64_t)project->loaded_at);
-    if (kind == EVD_COPY_OF_STUDIES) return key;
+static evd_uuid key_of(const struct evd_copy_walk *walk) {
+    struct evd_call *call = walk->call;
+    evd_uuid key = evd_made_id(walk->kind->type->name, evd_change_feed_history_read(call).id, walk->group, 0);
+    if (walk->kind != &kinds[EVD_COPY_OF_CITATIONS]) return key;
     bool is_undoing = false;
     for (struct evd_batch batch = evd_batch_of(EVD_INDEX_operations); evd_batch_next(call, &batch);)
         for (size_t i = 0; i < batch.count; i++) {
@@ -150,10 +163,14 @@ static evd_uuid key_of(struct evd_call *call, enum evd_copy_kind kind) {
     return is_undoing ? evd_uuid_nil() : key;
 }
 
-/* False if there are too many. */
+static size_t most_changes_of(const struct copy *copy) {
+    return copy->count / CHANGED_DIVISOR + FEW_CHANGES;
+}
+
+/* False if there are too many, or the copy is newer than the snapshot. */
 static bool read_changes(struct evd_copy_walk *walk, const struct copy *copy) {
-    const size_t most = copy->count / CHANGED_DIVISOR + FEW_CHANGES, held_bytes = walk->arena->held_bytes;
-    struct evd_batch batch = evd_batch_after(walk->kind->changes, copy->sealed);
+    const size_t most = most_changes_of(copy), held_bytes = walk->arena->held_bytes;
+    struct evd_batch batch = evd_batch_after(walk->kind->changes, copy->final);
     walk->changed = EVD_NEW_ARRAY(walk->arena, const struct item *, most);
     evd_uuid_map_init(&walk->changed_by_id, walk->arena, most);
     while (evd_batch_next(walk->call, &batch)) {
@@ -164,40 +181,58 @@ static bool read_changes(struct evd_copy_walk *walk, const struct copy *copy) {
         for (size_t i = 0; i < batch.count; i++) {
             const void *record = batch.records[i];
             struct item *item = item_new(walk, &record, walk->arena);
+            if (!evd_uuid_is_nil(walk->group) && !evd_uuid_equal(item->group, walk->group)) continue;
             walk->changed[walk->changed_count++] = item;
             evd_uuid_map_put(&walk->changed_by_id, item->id, item);
         }
     }
+    for (size_t i = 0; i < copy->later.count; i++)
+        if (evd_uuid_map_get(&walk->changed_by_id, copy->later.items[i]) == NULL) return false;
     qsort((void *)walk->changed, walk->changed_count, sizeof(const struct item *), compare_pointers);
     return true;
 }
 
-struct evd_copy_walk *evd_copy_walk_of(struct evd_call *call, const struct evd_report *report, struct evd_batch batch) {
-    struct evd_copy_walk *walk = EVD_NEW(report->totals, struct evd_copy_walk);
-    *walk = (struct evd_copy_walk){.call = call, .arena = report->totals, .batch = batch};
+struct evd_copy_walk *evd_copy_walk_of(struct evd_call *call, struct evd_batch batch, struct evd_arena *arena) {
+    struct evd_copy_walk *walk = EVD_NEW(arena, struct evd_copy_walk);
+    *walk = (struct evd_copy_walk){.call = call, .arena = arena, .batch = batch};
     return walk;
 }
 
-struct evd_copy_walk *evd_copy_walk_new(struct evd_call *call, const struct evd_report *report,
-                                        enum evd_copy_kind kind) {
-    struct evd_copy_walk *walk = evd_copy_walk_of(call, report, evd_batch_of(kinds[kind].index));
-    walk->kind = &kinds[kind];
-    if (has_sealed_present(call, report)) walk->key = key_of(call, kind);
+static struct evd_copy_walk *begin(struct evd_call *call, const struct kind *kind, evd_uuid group,
+                                   struct evd_arena *arena) {
+    struct evd_copy_walk *walk = evd_copy_walk_of(call, evd_batch_of(kind->index), arena);
+    walk->kind = kind;
+    walk->group = group;
+    if (!evd_uuid_is_nil(group)) {
+        const struct evd_value equal = {.kind = EVD_VALUE_UUID, .uuid = group};
+        walk->batch.scan.equal = evd_arena_copy(arena, &equal, sizeof equal);
+        walk->batch.scan.equal_count = 1;
+    }
+    const evd_stamp final = evd_result_cache_serves(call) ? evd_reader_final_stamp(call) : 0;
+    if (final != 0) walk->key = key_of(walk);
     if (evd_uuid_is_nil(walk->key)) return walk;
-    const struct copy *copy = evd_cached_part_borrow(call, walk->key, walk->arena);
-    /* A later one may have commits that this snapshot lacks, or a seal that was made under a wrong date. */
-    const bool is_earlier = copy != NULL && copy->newest <= call->cut.stamp && copy->sealed <= call->cut.stamp;
-    walk->is_copied = is_earlier && read_changes(walk, copy);
+    const struct copy *copy = evd_cached_part_borrow(call, walk->key, arena);
+    /* A copy that is final beyond this snapshot may have commits that the snapshot lacks. It stays for later walks. */
+    if (copy != NULL && copy->final > final) return walk;
+    walk->is_copied = copy != NULL && read_changes(walk, copy);
     if (walk->is_copied) {
         walk->next = copy->first;
     } else {
-        walk->part = evd_cached_part_new(call, walk->arena);
+        walk->part = evd_cached_part_new(call, arena);
         copy = walk->made = EVD_NEW(evd_cached_part_arena(walk->part), struct copy);
-        walk->made->sealed = call->cut.stamp;
+        walk->made->final = final;
         walk->end = &walk->made->first;
     }
-    walk->id = evd_made_id("copy", walk->key, evd_uuid_nil(), copy->sealed);
+    walk->id = evd_made_id("copy", walk->key, evd_uuid_nil(), copy->final);
     return walk;
+}
+
+struct evd_copy_walk *evd_copy_walk_new(struct evd_call *call, enum evd_copy_kind kind, struct evd_arena *arena) {
+    return begin(call, &kinds[kind], evd_uuid_nil(), arena);
+}
+
+struct evd_copy_walk *evd_copy_walk_of_readings(struct evd_call *call, evd_uuid run, struct evd_arena *arena) {
+    return begin(call, &of_readings, run, arena);
 }
 
 evd_uuid evd_copy_walk_id(const struct evd_copy_walk *walk) {
@@ -211,7 +246,8 @@ static struct evd_records add_to_copy(struct evd_copy_walk *walk, struct evd_rec
     const void **records = evd_arena_copy(evd_call_arena(walk->call), batch.items, batch.count * sizeof(void *));
     for (size_t i = 0; i < batch.count; i++) {
         const struct evd_record *record = records[i];
-        if (record->stamp > walk->made->newest) walk->made->newest = record->stamp;
+        if (record->stamp > walk->made->final)
+            *EVD_LIST_APPEND(evd_cached_part_arena(walk->part), walk->made->later) = record->id;
         *walk->end = item_new(walk, &records[i], evd_cached_part_arena(walk->part));
         walk->end = &(*walk->end)->next;
     }
@@ -225,7 +261,8 @@ static bool next_from_store(struct evd_copy_walk *walk, struct evd_records *ret_
         walk->part = NULL;
     }
     if (!evd_batch_next(walk->call, &walk->batch)) {
-        if (walk->part != NULL) evd_cached_part_share(walk->call, walk->key, walk->part, walk->made);
+        if (walk->part != NULL && walk->made->later.count <= most_changes_of(walk->made))
+            evd_cached_part_share(walk->call, walk->key, walk->part, walk->made);
         return false;
     }
     const struct evd_records batch = {walk->batch.records, walk->batch.count};
@@ -267,47 +304,4 @@ static bool next_from_copy(struct evd_copy_walk *walk, struct evd_records *ret_b
 
 bool evd_copy_walk_next(struct evd_copy_walk *walk, struct evd_records *ret_batch) {
     return walk->is_copied ? next_from_copy(walk, ret_batch) : next_from_store(walk, ret_batch);
-}
-
-/* Decisions. */
-
-struct evd_decision_copy {
-    struct evd_call *call;
-    evd_uuid id;
-    const struct evd_uuid_map *kept; /* struct evd_image by id; NULL after a miss */
-    struct evd_cached_part *part;    /* NULL unless the copy is being made */
-    struct evd_uuid_map *made;
-};
-
-struct evd_decision_copy *evd_decision_copy_new(struct evd_call *call, const struct evd_report *report, evd_uuid copy) {
-    struct evd_decision_copy *decisions = EVD_NEW(report->totals, struct evd_decision_copy);
-    *decisions = (struct evd_decision_copy){.call = call, .id = evd_made_id("decisions", copy, evd_uuid_nil(), 0)};
-    if (evd_uuid_is_nil(copy)) return decisions;
-    decisions->kept = evd_cached_part_borrow(call, decisions->id, report->totals);
-    if (decisions->kept != NULL) return decisions;
-    decisions->part = evd_cached_part_new(call, report->totals);
-    struct evd_arena *arena = evd_cached_part_arena(decisions->part);
-    decisions->made = EVD_NEW(arena, struct evd_uuid_map);
-    evd_uuid_map_init(decisions->made, arena, EXPECTED_DECISIONS);
-    return decisions;
-}
-
-void evd_decision_copy_want(struct evd_decision_copy *copy, evd_uuid id, const struct evd_decision **slot) {
-    const struct evd_image *image = copy->kept == NULL ? NULL : evd_uuid_map_get(copy->kept, id);
-    if (image != NULL) evd_reader_offer(copy->call, EVD_IN_DECISION, id, *image);
-    EVD_WANT(copy->call, DECISION, id, slot);
-}
-
-/* A copy that is cut short is still of use. */
-void evd_decision_copy_add(struct evd_decision_copy *copy, const struct evd_decision *decision) {
-    if (copy->part == NULL || !evd_cached_part_may_grow(copy->part) ||
-        !evd_reader_has(copy->call, EVD_IN_DECISION, decision->base.id))
-        return;
-    struct evd_image image = evd_reader_image(copy->call, EVD_IN_DECISION, decision->base.id);
-    image.bson = evd_arena_copy(copy->made->arena, image.bson, image.size_bytes);
-    evd_uuid_map_put(copy->made, decision->base.id, evd_arena_copy(copy->made->arena, &image, sizeof image));
-}
-
-void evd_decision_copy_finish(struct evd_decision_copy *copy) {
-    if (copy->part != NULL) evd_cached_part_share(copy->call, copy->id, copy->part, copy->made);
 }
