@@ -20946,6 +20946,12 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Run"
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -23609,6 +23615,12 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -24584,6 +24596,12 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Profile"
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -24650,6 +24668,12 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Form"
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -29528,6 +29552,12 @@ paths:
         - name: review
           in: query
           description: Add the member `review`.
+          schema:
+            type: boolean
+            default: false
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
           schema:
             type: boolean
             default: false
@@ -34639,6 +34669,12 @@ paths:
         Needs the role `admin` or `reconciler`.
       parameters:
         - $ref: "#/components/parameters/Project"
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:

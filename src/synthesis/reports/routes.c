@@ -105,7 +105,8 @@ EXPORT(script_folder, "ExportScriptFolder", SYNTHESIS("folder.zip"), script_fold
 EXPORT(run_file, "ExportRunFile", SYNTHESIS("file"), run_file, .content_type = "application/octet-stream",
        .query = EVD_QUERY(&evd_parameter_as_of, &evd_parameter_run_path));
 
-EXPORT(retractions, "GetRetractions", "retractions", retractions, .answer = &evd_type_project_retractions);
+EXPORT(retractions, "GetRetractions", "retractions", retractions, .query = EVD_QUERY(UNCACHED),
+       .answer = &evd_type_project_retractions);
 
 #define VERSION(file) "versions/{version}/" file
 #define CHANGES       &evd_parameter_to, EVD_FLOW_PARAMETERS

@@ -118,7 +118,7 @@ static void add_result(struct evd_sha256_running *running, const struct evd_form
     struct evd_text *texts[] = {&result.outcome.name, &result.time.name, &result.subgroup.term.name,
                                 &result.unit.name,    &result.printed,   &result.adjusted_for,
                                 &result.description};
-    assert(result.numbers == NULL);
+    result.numbers = NULL; /* no estimate depends on them */
     evd_sha256_add(running, &study->id, sizeof study->id);
     for (size_t i = 0; i < EVD_COUNT_OF(texts); i++)
         take_text(running, texts[i]);
@@ -179,7 +179,7 @@ const struct evd_data_digests *evd_data_digests_of(const struct evd_review_data 
     struct evd_data_digests *digests = EVD_NEW(arena, struct evd_data_digests);
     const int scope[] = {data->scope.kind, data->scope.subjects};
     const evd_uuid labels = data->glossary == NULL ? evd_uuid_nil() : data->glossary->digest;
-    assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS && !data->keeps_sources);
+    assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS);
     digests->data = data;
     evd_uuid_map_init(&digests->by_key, arena, EXPECTED_OUTCOMES);
     evd_sha256_begin(&digests->shared);
@@ -189,6 +189,12 @@ const struct evd_data_digests *evd_data_digests_of(const struct evd_review_data 
     if (data->scope.proportion_name != NULL)
         add_text(&digests->shared, evd_text_print(arena, "proportion: %s", data->scope.proportion_name));
     add_array(&digests->shared, data->moved.items, data->moved.count * sizeof *data->moved.items);
+    for (const struct evd_doubtful_name *each = data->doubts.items; each < data->doubts.items + data->doubts.count;
+         each++) {
+        evd_sha256_add(&digests->shared, &each->analysis, sizeof each->analysis);
+        add_text(&digests->shared, each->name);
+        add_array(&digests->shared, each->meant == NULL ? NULL : &each->meant->id, sizeof(evd_uuid));
+    }
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next) {
         evd_sha256_add(&digests->shared, &form->id, sizeof form->id);
         add_text(&digests->shared, form->name);
@@ -196,6 +202,23 @@ const struct evd_data_digests *evd_data_digests_of(const struct evd_review_data 
             add_study(digests, form, study);
     }
     return digests;
+}
+
+static void add_outcome(struct evd_sha256_running *running, const struct outcome *outcome) {
+    const struct evd_sha256 results = evd_sha256_so_far(&outcome->results);
+    evd_sha256_add(running, &results, sizeof results);
+}
+
+static evd_uuid digest_of(const struct evd_sha256_running *running) {
+    const struct evd_sha256 digest = evd_sha256_so_far(running);
+    return evd_uuid_derive("analysisData", &(struct evd_text){(const char *)digest.bytes, sizeof digest.bytes}, 1);
+}
+
+evd_uuid evd_whole_data_digest(const struct evd_data_digests *digests) {
+    struct evd_sha256_running running = digests->shared;
+    for (const struct outcome *each = digests->outcomes; each != NULL; each = each->next)
+        add_outcome(&running, each);
+    return digest_of(&running);
 }
 
 /* An analysis that is read alone has only these outcomes' results too, and must give the same. */
@@ -208,9 +231,7 @@ evd_uuid evd_analysis_data_digest(const struct evd_data_digests *digests, const 
         if (evd_uuid_map_get(&alone.outcomes, each->name.key) == NULL &&
             evd_uuid_map_get(&alone.outcomes, evd_namesake_key(alone.glossary, each->name, scratch)) == NULL)
             continue;
-        const struct evd_sha256 results = evd_sha256_so_far(&each->results);
-        evd_sha256_add(&running, &results, sizeof results);
+        add_outcome(&running, each);
     }
-    const struct evd_sha256 digest = evd_sha256_so_far(&running);
-    return evd_uuid_derive("analysisData", &(struct evd_text){(const char *)digest.bytes, sizeof digest.bytes}, 1);
+    return digest_of(&running);
 }

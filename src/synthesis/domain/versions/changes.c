@@ -159,19 +159,23 @@ static void add_notes(struct evd_review_changes *changes, bool drops_former_gold
             EVD_TEXT_ARG(changes->to->name));
 }
 
-struct evd_review_changes evd_review_changes_of(const struct evd_change_inputs *inputs, struct evd_arena *arena,
-                                                struct evd_arena *scratch,
-                                                const struct evd_change_formats **ret_formats) {
+struct evd_review_changes evd_analysis_changes_of(const struct evd_change_inputs *inputs, struct evd_arena *arena,
+                                                  struct evd_arena *scratch,
+                                                  const struct evd_change_formats **ret_formats) {
     struct evd_review_changes changes = {.from = inputs->from, .to = inputs->to};
-    compare_studies(inputs, &changes, arena);
-    evd_conclusions_compare(inputs->before, inputs->after, &changes, arena);
     *ret_formats = compare_analyses(inputs, &changes, arena, scratch);
-    changes.syntheses.items = evd_synthesis_changes_of(
+    return changes;
+}
+
+void evd_review_changes_complete(const struct evd_change_inputs *inputs, struct evd_review_changes *changes,
+                                 struct evd_arena *arena, struct evd_arena *scratch) {
+    compare_studies(inputs, changes, arena);
+    evd_conclusions_compare(inputs->before, inputs->after, changes, arena);
+    changes->syntheses.items = evd_synthesis_changes_of(
         (struct evd_synthesis_summaries){inputs->before->syntheses.items, inputs->before->syntheses.count},
         (struct evd_synthesis_summaries){inputs->after->syntheses.items, inputs->after->syntheses.count}, arena,
-        &changes.syntheses.count);
-    evd_corrections_find(&inputs->pair, &changes, arena, scratch);
-    changes.appraisals = evd_appraisal_changes(&inputs->pair, arena, scratch);
-    add_notes(&changes, inputs->drops_former_gold, arena);
-    return changes;
+        &changes->syntheses.count);
+    evd_corrections_find(&inputs->pair, changes, arena, scratch);
+    changes->appraisals = evd_appraisal_changes(&inputs->pair, arena, scratch);
+    add_notes(changes, inputs->drops_former_gold, arena);
 }

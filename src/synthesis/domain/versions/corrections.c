@@ -264,6 +264,7 @@ void evd_corrections_find(const struct evd_review_pair *pair, struct evd_review_
         for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next) {
             const struct evd_study_data *later = evd_uuid_map_get(&pairing.successors, study->id);
             if (later == NULL || study->reason != EVD_NOT_OMITTED || later->reason != EVD_NOT_OMITTED) continue;
+            if (later->results == study->results) continue; /* both times share one summary of the study */
             struct evd_arena_mark mark = evd_arena_mark(scratch);
             const size_t first_byte = out.size_bytes;
             compare_study((struct side){study, &before}, (struct side){later, &after}, form->id, &out, scratch);

@@ -111,11 +111,17 @@ static struct reported_names reported_names_of(const struct evd_form_data *form,
     evd_uuid_map_init(&names.arms, arena, EXPECTED_NAMES);
     evd_uuid_map_init(&names.outcomes, arena, EXPECTED_NAMES);
     evd_uuid_map_init(&names.times, arena, EXPECTED_NAMES);
+    struct evd_uuid_map keyed =
+        evd_uuid_map_of(arena, EXPECTED_NAMES); /* the name that each outcome last had, because folding one is slow */
     for (struct evd_study_data *study = form->studies; study != NULL; study = study->next) {
         for (size_t i = 0; i < study->arm_count; i++)
             evd_uuid_map_put(&names.arms, study->arms[i].name.key, study);
         for (size_t i = 0; i < study->result_count; i++) {
-            evd_uuid_map_put(&names.outcomes, evd_term_of(study->results[i].outcome.name, arena).key, study);
+            const struct evd_term *outcome = &study->results[i].outcome;
+            struct evd_text *last = EVD_UUID_MAP_ENSURE(&keyed, outcome->key, struct evd_text);
+            if (last->bytes == NULL || !evd_text_equal(*last, outcome->name))
+                evd_uuid_map_put(&names.outcomes, evd_term_of(outcome->name, arena).key, study);
+            *last = outcome->name;
             evd_uuid_map_put(&names.times, study->results[i].time.key, study);
         }
     }

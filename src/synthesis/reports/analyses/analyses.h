@@ -14,6 +14,9 @@ struct evd_report_analyses {
     struct evd_review_data data;                      /* grows as the forms are visited */
     struct evd_final_results finals;                  /* likewise, with EVD_REPORT_FINAL_RESULTS */
     const struct evd_results_not_pooled *not_pooled;  /* see evd_report_not_pooled */
+    /* See data_key.h. */
+    const struct evd_data_digests *digests;
+    evd_uuid definitions;
     /* Of the analyses that have been accounted for. */
     size_t accounted_count;
     struct evd_uuid_map is_pooled;

@@ -7,6 +7,7 @@
 #include "evidenced/synthesis/reports/stored/protocol.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "synthesis/reports/analyses/analyses.h"
+#include "synthesis/reports/analyses/data_key.h"
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 #include "synthesis/reports/reader/export_read.h"
 
@@ -25,6 +26,17 @@ static bool has_outside_result(const struct evd_grade_set *set) {
     return false;
 }
 
+/* Nil with an outside result, which the key would have to cover too. */
+static evd_uuid key_of(struct evd_call *call, const struct evd_report *report, struct evd_grade_sources sources) {
+    if (has_outside_result(sources.set)) return evd_uuid_nil();
+    const int64_t included = sources.included_count == NULL ? -1 : *sources.included_count;
+    evd_uuid key = evd_report_data_key(call, report);
+    key = evd_data_key_with_record(key, &evd_type_grade_set, sources.set, evd_call_arena(call));
+    key = evd_data_key_with_record(key, &evd_type_protocol_statements, sources.protocol, evd_call_arena(call));
+    key = evd_data_key_with(key, "population", sources.population);
+    return evd_data_key_with(key, "included", (struct evd_text){(const char *)&included, sizeof included});
+}
+
 static struct evd_outcome summarise(struct evd_call *call, const struct evd_report *report,
                                     const struct evd_protocol_statements *protocol, const int64_t *included_count,
                                     struct evd_grade_summary *ret_summary) {
@@ -38,7 +50,12 @@ static struct evd_outcome summarise(struct evd_call *call, const struct evd_repo
     const struct evd_outcome outcome =
         has_outside_result(sources.set) ? evd_report_outside_results(report, &sources.syntheses) : evd_ok();
     if (outcome.code != EVD_OK) return outcome;
-    *ret_summary = evd_grade_summary_of(sources, evd_call_arena(call));
+    const evd_uuid key =
+        sources.set->tables.count > 0 || sources.protocol != NULL ? key_of(call, report, sources) : evd_uuid_nil();
+    const struct evd_grade_summary *known =
+        evd_cached_view_get(call, key, &evd_type_grade_summary, evd_call_arena(call));
+    *ret_summary = known != NULL ? *known : evd_grade_summary_of(sources, evd_call_arena(call));
+    if (known == NULL) evd_cached_view_put(call, key, &evd_type_grade_summary, ret_summary);
     return evd_ok();
 }
 

@@ -243,11 +243,10 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
     size_t size_bytes = 0;
     reading->outcome = evd_review_data_refuse(&stored->data, reading->call->arena);
     if (reading->outcome.code != EVD_OK) return;
-    const struct evd_analysis_writing writing = evd_analysis_writing_begin(reading->call, reading->report);
     reading->analyses.items = EVD_NEW_ARRAY(arena, struct evd_written_analysis, stored->count);
     for (size_t i = 0; i < stored->count; i++) {
         struct evd_written_analysis *written = &reading->analyses.items[reading->analyses.count++];
-        *written = evd_analysis_write(&writing, i, size_bytes <= EVD_MANUSCRIPT_BYTES);
+        *written = evd_analysis_write(reading->call, reading->report, i, size_bytes <= EVD_MANUSCRIPT_BYTES);
         written->open_findings = count_open_findings(reading->checks, written->id);
         written->is_primary = is_of_primary_outcome(&reading->report->methods, stored->items[i].definition);
         written->main_id = evd_analysis_main_of(stored->plan, stored->items[i].definition);

@@ -1,24 +1,11 @@
 #include "synthesis/reports/manuscript/written.h"
 
-#include "evidenced/records/keys.h"
 #include "evidenced/runtime/result_cache.h"
-#include "evidenced/synthesis/domain/analysis/data_digest.h"
 #include "evidenced/synthesis/domain/manuscript/retractions.h"
 #include "evidenced/synthesis/formats/figures/figure_pages.h"
 #include "synthesis/reports/analyses/analyses.h"
 #include "synthesis/reports/analyses/analysis_report.h"
-#include "synthesis/reports/reader/summaries.h"
-
-struct evd_analysis_writing evd_analysis_writing_begin(struct evd_call *call, const struct evd_report *report) {
-    struct evd_arena *arena = evd_call_arena(call);
-    struct evd_analysis_writing writing = {.call = call, .report = report};
-    if (!evd_result_cache_serves(call) || report->analyses->data.keeps_sources) return writing;
-    writing.digests = evd_data_digests_of(&report->analyses->data, arena);
-    writing.definitions = evd_digest_with(evd_uuid_nil(), &evd_type_analysis_plan, report->analyses->plan, arena);
-    for (size_t i = 0; i < report->form_count; i++)
-        writing.definitions = evd_made_id("form", writing.definitions, report->forms[i].digest, 0);
-    return writing;
-}
+#include "synthesis/reports/analyses/data_key.h"
 
 /* The text still depends on which plots there are. */
 static struct evd_analysis_plots plots_left_out(const struct evd_meta_report *report, struct evd_arena *arena) {
@@ -41,30 +28,25 @@ static const struct evd_written_analysis *written_of(const struct evd_pooling *p
     return evd_arena_copy(arena, &written, sizeof written);
 }
 
-struct evd_written_analysis evd_analysis_write(const struct evd_analysis_writing *writing, size_t at,
+struct evd_written_analysis evd_analysis_write(struct evd_call *call, const struct evd_report *report, size_t at,
                                                bool keeps_plots) {
-    struct evd_call *call = writing->call;
-    struct evd_report_analyses *all = writing->report->analyses;
-    struct evd_arena *totals = writing->report->totals, *scratch = evd_call_arena(call);
+    struct evd_report_analyses *all = report->analyses;
+    struct evd_arena *totals = report->totals, *scratch = evd_call_arena(call);
     const struct evd_arena_mark mark = evd_arena_mark(scratch);
     const struct evd_analysis *analysis = &all->items[at];
-    const struct evd_written_analysis *written = NULL;
-    evd_uuid id = evd_uuid_nil();
-    const bool is_cached = writing->digests != NULL && keeps_plots;
-    if (is_cached) {
-        id = evd_made_id("writtenAnalysis", writing->definitions,
-                         evd_analysis_data_digest(writing->digests, all->plan, analysis, scratch), at);
-        written = evd_cached_part_borrow(call, id, totals);
-    }
+    const evd_uuid key =
+        keeps_plots && !all->data.keeps_sources ? evd_report_analysis_key(call, report, analysis) : evd_uuid_nil();
+    const evd_uuid id = evd_data_key_with(key, "writtenAnalysis", EVD_TEXT(""));
+    const bool is_cached = !evd_uuid_is_nil(id);
+    const struct evd_written_analysis *written = is_cached ? evd_cached_part_borrow(call, id, totals) : NULL;
     if (written == NULL) {
         const struct evd_pooling *pooling = evd_analysis_pool(analysis, all->plan, &all->data, scratch);
         struct evd_cached_part *part = is_cached ? evd_cached_part_new(call, totals) : NULL;
         written = written_of(pooling, keeps_plots, part == NULL ? totals : evd_cached_part_arena(part), scratch);
         if (part != NULL) evd_cached_part_share(call, id, part, written);
-        evd_report_account(writing->report, at, pooling, scratch);
+        evd_report_account(report, at, pooling, scratch);
     } else if (at == all->accounted_count) {
-        evd_report_account(writing->report, at, evd_analysis_pool_totals(analysis, all->plan, &all->data, scratch),
-                           scratch);
+        evd_report_account(report, at, evd_analysis_pool_totals(analysis, all->plan, &all->data, scratch), scratch);
     }
     evd_arena_rewind(scratch, mark);
     return *written;

@@ -6,6 +6,7 @@
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/workflow/batch.h"
 #include "synthesis/reports/analyses/analyses.h"
+#include "synthesis/reports/analyses/data_key.h"
 #include "synthesis/reports/versions/parts.h"
 #include "synthesis/reports/versions/versions.h"
 
@@ -68,6 +69,18 @@ static struct evd_text pack(struct evd_pooled_studies pooled, struct evd_arena *
     return evd_buffer_text(&out);
 }
 
+/* `report` is NULL if the review is too large. */
+static struct evd_text packed_of(struct evd_call *call, const struct evd_report *report) {
+    struct evd_arena *arena = evd_call_arena(call);
+    if (report == NULL) return pack((struct evd_pooled_studies){0}, arena);
+    const evd_uuid key = evd_data_key_with(evd_report_data_key(call, report), "pooledStudies", EVD_TEXT(""));
+    struct evd_text packed = evd_cached_bytes_get(call, key, arena);
+    if (packed.size_bytes > 0) return packed;
+    packed = pack(pooled_of(call, report), arena);
+    evd_cached_bytes_put(call, key, packed);
+    return packed;
+}
+
 struct evd_outcome evd_pooled_studies_read(struct evd_call *call, evd_stamp stamp,
                                            struct evd_pooled_studies *ret_pooled) {
     struct evd_arena *arena = evd_call_arena(call);
@@ -85,7 +98,7 @@ struct evd_outcome evd_pooled_studies_read(struct evd_call *call, evd_stamp stam
         struct evd_report *report = NULL;
         const struct evd_outcome outcome = evd_analysed_report_read(call, request, &report);
         if (outcome.code != EVD_OK && outcome.code != EVD_SIZE_LIMIT_EXCEEDED) return outcome;
-        packed = pack(report == NULL ? ((struct evd_pooled_studies){0}) : pooled_of(call, report), arena);
+        packed = packed_of(call, report);
         evd_result_cache_put_current(call, id, packed);
     }
     size_t count = packed.size_bytes / sizeof(evd_uuid);

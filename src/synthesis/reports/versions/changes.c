@@ -5,6 +5,7 @@
  * If it stored some, its data are read by the current rules, so that a change of those rules is the software's step.
  * A manuscript as of a time before that change has no such step, because its results have the earlier rules.
  */
+#include "evidenced/base/array.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/bson.h"
@@ -20,6 +21,7 @@
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/glossary.h"
 #include "evidenced/workflow/screening_history.h"
+#include "synthesis/reports/analyses/data_key.h"
 #include "synthesis/reports/analyses/grade.h"
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 #include "synthesis/reports/versions/parts.h"
@@ -35,12 +37,14 @@ struct side {
     evd_stamp stamp;
     struct evd_review_state state;
     struct evd_version_summary summary;
+    evd_uuid data_key;
     bool drops_former_gold;
 };
 
 struct comparison {
     struct evd_call *call;
     bool has_reasons;        /* of corrections: internal messages, which no manuscript may have */
+    bool has_pictures;       /* of every analysis */
     bool keeps_excluded;     /* both times have the rules of the later one, which still pooled excluded studies */
     struct evd_arena *arena; /* outlasts the reports */
     struct side before, after;
@@ -50,7 +54,7 @@ struct comparison {
     struct evd_flow_rules rules;               /* of the later time */
     struct evd_outcome has_rules;
     struct evd_uuid_map fates;
-    const struct evd_change_formats *formats; /* parallel to the analyses of the changes */
+    evd_uuid fates_digest;
 };
 
 /* One time. */
@@ -112,6 +116,7 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
     if (outcome.code != EVD_OK) return outcome;
     side->state.data = evd_arena_copy(comparison->arena, &report->analyses->data, sizeof(struct evd_review_data));
     side->state.plan = report->analyses->plan;
+    side->data_key = evd_report_data_key(call, report);
     side->drops_former_gold = report->drops_former_gold;
     if (stored != NULL) return add_conclusions(comparison, report, &side->summary);
     outcome = evd_report_synthesis_summaries(report, comparison->arena, &side->summary.syntheses.items,
@@ -172,6 +177,12 @@ static void read_fates(struct comparison *comparison) {
             if (studies[i] == NULL) continue;
             struct evd_record_fate *fate = evd_uuid_map_get(&comparison->fates, studies[i]->base.id);
             *fate = fate_of(comparison, studies[i]);
+            const struct evd_text parts[] = {evd_uuid_part(&comparison->fates_digest),
+                                             evd_uuid_part(&studies[i]->base.id),
+                                             evd_uuid_part(&fate->study),
+                                             fate->drop_reason,
+                                             {(const char *)&fate->is_retracted, sizeof fate->is_retracted}};
+            comparison->fates_digest = evd_uuid_derive("fates", parts, EVD_COUNT_OF(parts));
         }
         evd_reader_scope_end(call, &scope);
     }
@@ -212,6 +223,43 @@ static struct evd_outcome read_sides(struct comparison *comparison) {
     return outcome.code == EVD_OK ? read_side(comparison, after, before) : outcome;
 }
 
+static struct evd_text picture_of(const struct evd_review_changes *changes, const struct evd_analysis_change *change,
+                                  const struct evd_change_formats *formats, struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 8 * EVD_KIB);
+    evd_steps_write_svg(changes, change, formats, &out);
+    return evd_buffer_text(&out);
+}
+
+/* The earlier version's record names what it stored. */
+static evd_uuid analyses_key_of(const struct comparison *comparison, const struct evd_change_inputs *inputs) {
+    struct evd_arena *scratch = evd_call_arena(comparison->call);
+    evd_uuid key = evd_uuid_is_nil(comparison->after.data_key) ? evd_uuid_nil() : comparison->before.data_key;
+    key = evd_data_key_with(key, comparison->has_pictures ? "pictured" : "changes",
+                            evd_uuid_part(&comparison->after.data_key));
+    key = evd_data_key_with(key, "fates", evd_uuid_part(&comparison->fates_digest));
+    key = evd_data_key_with_record(key, &evd_type_analysis_plan, comparison->corrected, scratch);
+    key = evd_data_key_with_record(key, &evd_type_flow_report, comparison->before.version, scratch);
+    key = evd_data_key_with_record(key, &evd_type_review_version, inputs->from, scratch);
+    return evd_data_key_with_record(key, &evd_type_review_version, inputs->to, scratch);
+}
+
+static struct evd_review_changes *compare_analyses(const struct comparison *comparison,
+                                                   const struct evd_change_inputs *inputs) {
+    struct evd_call *call = comparison->call;
+    const evd_uuid key = analyses_key_of(comparison, inputs);
+    struct evd_review_changes *changes = evd_cached_view_get(call, key, &evd_type_review_changes, comparison->arena);
+    if (changes != NULL) return changes;
+    const struct evd_change_formats *formats;
+    changes = EVD_NEW(comparison->arena, struct evd_review_changes);
+    *changes = evd_analysis_changes_of(inputs, comparison->arena, &call->parts.arenas[EVD_ARENA_OF_SCRATCH], &formats);
+    for (size_t i = 0; comparison->has_pictures && i < changes->analyses.count; i++)
+        changes->analyses.items[i].picture =
+            picture_of(changes, &changes->analyses.items[i], &formats[i], comparison->arena);
+    evd_cached_view_put(call, key, &evd_type_review_changes, changes);
+    return changes;
+}
+
 /* Computes the changes. The comparison's call, versions, later stamp and flow time must be set. */
 static struct evd_outcome compare(struct comparison *comparison, struct evd_review_changes **ret_changes) {
     struct evd_call *call = comparison->call;
@@ -235,8 +283,8 @@ static struct evd_outcome compare(struct comparison *comparison, struct evd_revi
                                              .before = &comparison->before.summary,
                                              .after = &comparison->after.summary,
                                              .drops_former_gold = comparison->before.drops_former_gold};
-    struct evd_review_changes *changes = EVD_NEW(arena, struct evd_review_changes);
-    *changes = evd_review_changes_of(&inputs, arena, &call->parts.arenas[EVD_ARENA_OF_SCRATCH], &comparison->formats);
+    struct evd_review_changes *changes = compare_analyses(comparison, &inputs);
+    evd_review_changes_complete(&inputs, changes, arena, &call->parts.arenas[EVD_ARENA_OF_SCRATCH]);
     const evd_stamp searched =
         comparison->after.version != NULL ? comparison->after.stamp : comparison->flow_time.searches;
     const struct evd_text recount = evd_recount_note_read(call, comparison->before.version, searched, arena);
@@ -273,6 +321,7 @@ static struct evd_outcome read_requested(struct evd_call *call, struct compariso
     *comparison =
         (struct comparison){.call = call,
                             .has_reasons = true,
+                            .has_pictures = true,
                             .after.stamp = call->cut.stamp,
                             .flow_time = {.studies = evd_export_shows_revision(call) ? UINT64_MAX : call->cut.stamp,
                                           .searches = UINT64_MAX}};
@@ -291,14 +340,6 @@ static struct evd_outcome read_requested(struct evd_call *call, struct compariso
     return compare(comparison, ret_changes);
 }
 
-static struct evd_text picture_of(const struct evd_review_changes *changes, const struct evd_analysis_change *change,
-                                  const struct evd_change_formats *formats, struct evd_arena *arena) {
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 8 * EVD_KIB);
-    evd_steps_write_svg(changes, change, formats, &out);
-    return evd_buffer_text(&out);
-}
-
 static void changes_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
     struct comparison comparison;
@@ -309,8 +350,7 @@ static void changes_read(struct evd_call *call, const struct evd_export_stream *
     assert(changes != NULL);
     for (size_t i = 0; i < changes->analyses.count; i++) {
         struct evd_analysis_change *change = &changes->analyses.items[i];
-        if (change->steps.count > 0)
-            change->picture = picture_of(changes, change, &comparison.formats[i], evd_call_arena(call));
+        if (change->steps.count == 0) change->picture = (struct evd_text){0};
     }
     file->content = evd_json_text(&evd_type_review_changes, changes, evd_call_arena(call));
 }
@@ -325,8 +365,7 @@ static void steps_read(struct evd_call *call, const struct evd_export_stream *st
     assert(changes != NULL);
     for (size_t i = 0; i < changes->analyses.count; i++)
         if (evd_uuid_equal(changes->analyses.items[i].analysis, call->ids.analysis))
-            file->content =
-                picture_of(changes, &changes->analyses.items[i], &comparison.formats[i], evd_call_arena(call));
+            file->content = evd_text_copy(evd_call_arena(call), changes->analyses.items[i].picture);
     if (file->content.size_bytes == 0) file->outcome = evd_not_found("The review had no such analysis at either time.");
 }
 

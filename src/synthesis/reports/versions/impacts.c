@@ -6,6 +6,7 @@
 #include "evidenced/synthesis/domain/versions/impact.h"
 #include "evidenced/synthesis/reports/stored/version_view.h"
 #include "evidenced/synthesis/reports/versions/version.h"
+#include "synthesis/reports/analyses/data_key.h"
 #include "synthesis/reports/versions/parts.h"
 
 enum { MOST_VERSIONS = 50 };
@@ -176,6 +177,35 @@ static void add_joint(struct search *search, const struct held *held, size_t cou
     if (joint.labels.count > 1) search->impacts.joint[search->impacts.joint_count++] = joint;
 }
 
+static evd_uuid key_of(evd_uuid data_key, const struct held *held) {
+    const struct evd_text studies = {(const char *)held->studies.items, held->studies.count * sizeof(evd_uuid)};
+    return evd_data_key_with(data_key, "without", studies);
+}
+
+/* Each study costs a pooling of every analysis that it is in, so only those that the cache lacks are computed. */
+static void add_cached_analyses(struct evd_call *call, const struct evd_report *report, struct held *held,
+                                size_t count) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const evd_uuid data_key = evd_report_data_key(call, report);
+    struct held *missing = EVD_NEW_ARRAY(arena, struct held, count);
+    size_t *places = EVD_NEW_ARRAY(arena, size_t, count), missing_count = 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_study_impact *known =
+            evd_cached_view_get(call, key_of(data_key, &held[i]), &evd_type_study_impact, arena);
+        if (known != NULL) {
+            held[i].impact.analyses = known->analyses;
+            continue;
+        }
+        places[missing_count] = i;
+        missing[missing_count++] = held[i];
+    }
+    add_analyses(call, report->analyses, missing, missing_count);
+    for (size_t i = 0; i < missing_count; i++) {
+        held[places[i]] = missing[i];
+        evd_cached_view_put(call, key_of(data_key, &missing[i]), &evd_type_study_impact, &missing[i].impact);
+    }
+}
+
 static struct evd_outcome add_impacts(struct search *search, struct side side) {
     struct evd_call *call = search->call;
     struct evd_arena *arena = evd_call_arena(call);
@@ -193,7 +223,7 @@ static struct evd_outcome add_impacts(struct search *search, struct side side) {
         count += held[count].studies.count > 0;
     }
     held[count] = all_retracted(held, count, arena);
-    add_analyses(call, side.report->analyses, held, count + 1);
+    add_cached_analyses(call, side.report, held, count + 1);
     for (size_t i = 0; i < count; i++)
         search->impacts.items[search->impacts.count++] = held[i].impact;
     add_joint(search, held, count, &held[count], version);

@@ -14,9 +14,9 @@
 #include "evidenced/synthesis/domain/checks/retractions.h"
 #include "evidenced/synthesis/formats/references/citation.h"
 #include "evidenced/synthesis/reports/versions/version.h"
-#include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/record_copy.h"
 
 struct listing {
     struct evd_outcome outcome;
@@ -158,22 +158,19 @@ static void add_match(struct evd_call *call, struct listing *listing, const stru
 }
 
 static void read_marked(struct evd_call *call, struct listing *listing) {
-    struct evd_study_cursor after = {0};
     listing->view.studies.items =
         EVD_NEW_ARRAY(evd_call_arena(call), struct evd_retracted_study, EVD_LIMIT_RETRACTED_STUDIES);
     listing->view.matches.items =
         EVD_NEW_ARRAY(evd_call_arena(call), struct evd_matched_study, EVD_LIMIT_RETRACTED_STUDIES);
-    for (bool has_more = true; has_more && listing->outcome.code == EVD_OK;) {
-        struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        const struct evd_study_batch batch = evd_study_batch_read(call, after);
+    struct evd_arena *arena = &call->parts.arenas[0];
+    evd_arena_reset(arena);
+    arena->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
+    struct evd_copy_walk *studies = evd_copy_walk_new(call, EVD_COPY_OF_STUDIES, arena);
+    for (struct evd_records batch; evd_copy_walk_next(studies, &batch);)
         for (size_t i = 0; i < batch.count && listing->outcome.code == EVD_OK; i++) {
             if (may_matter(call, batch.items[i])) add_study(call, listing, batch.items[i]);
             add_match(call, listing, batch.items[i]);
-            after = (struct evd_study_cursor){batch.items[i]->added_at, batch.items[i]->base.id};
         }
-        has_more = batch.has_more;
-        evd_reader_scope_end(call, &scope);
-    }
 }
 
 /* Keeps the studies that the review or a version holds. */

@@ -9,6 +9,9 @@
  */
 const struct evd_data_digests *evd_data_digests_of(const struct evd_review_data *data, struct evd_arena *arena);
 
+/** A digest of all the data, apart from the sources of numbers and the forms' definitions. */
+evd_uuid evd_whole_data_digest(const struct evd_data_digests *digests);
+
 /** A digest of all data that pooling this analysis reads, apart from the forms' definitions. */
 evd_uuid evd_analysis_data_digest(const struct evd_data_digests *digests, const struct evd_analysis_plan *plan,
                                   const struct evd_analysis *analysis, struct evd_arena *scratch);

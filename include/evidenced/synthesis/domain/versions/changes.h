@@ -15,14 +15,21 @@ struct evd_change_inputs {
 };
 
 /**
- * All but the amendments, the reasons of corrections and the pictures. In `arena`; borrows the inputs; resets
- * `scratch`. The studies before, less those dropped, plus those added, are the studies after.
+ * How each analysis changed, which takes several poolings of it. Sets only `from`, `to` and `analyses`, without the
+ * pictures. In `arena`; borrows the inputs; resets `scratch`.
  *
  * ret_formats   for the pictures: one for each of the analyses
  */
-struct evd_review_changes evd_review_changes_of(const struct evd_change_inputs *inputs, struct evd_arena *arena,
-                                                struct evd_arena *scratch,
-                                                const struct evd_change_formats **ret_formats);
+struct evd_review_changes evd_analysis_changes_of(const struct evd_change_inputs *inputs, struct evd_arena *arena,
+                                                  struct evd_arena *scratch,
+                                                  const struct evd_change_formats **ret_formats);
+
+/**
+ * Adds to those all but the amendments and the reasons of corrections, likewise. The studies before, less those
+ * dropped, plus those added, are the studies after.
+ */
+void evd_review_changes_complete(const struct evd_change_inputs *inputs, struct evd_review_changes *changes,
+                                 struct evd_arena *arena, struct evd_arena *scratch);
 
 /** The numbers that differ between the studies that both times have, into `changes`. Borrows them. */
 void evd_corrections_find(const struct evd_review_pair *pair, struct evd_review_changes *changes,
