@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import type { Caller, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { merge, operate } from './support/merging.js';
+import { merge, operate, split } from './support/merging.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -14,11 +14,12 @@ after(() => daemon.done());
 
 /** Ada and Bea screen one study. */
 async function pair({
+  on = daemon,
   roles = ['reviewer', 'reconciler'] as Schemas['Role'][],
   consensus = true,
   mode = { mode: 'dual' } as Schemas['AgreementInput'],
 } = {}) {
-  const review = await Review.create(daemon);
+  const review = await Review.create(on);
   const { admin, path } = review;
   const [ada, bea] = [await review.member(...roles), await review.member(...roles)];
   await review.addStudies([{ title: 'A trial' }]);
@@ -208,4 +209,37 @@ test('an undone vote follows its study into a merge: it stays rated, and her nex
   assert.equal((await screening.read(bea, primary)).own!.exposureClass, 'informed');
   assert.equal(await percent(), '0.00');
   await verified(review);
+});
+
+/** On `study`, Ada has included, and Bea has excluded and undone that. `twin` is the same trial. */
+async function undoneWithTwin(on = daemon) {
+  const team = await pair({ on, consensus: false });
+  await team.review.addStudies([{ title: 'The same trial' }]);
+  await team.vote(team.ada, 'include');
+  await team.vote(team.bea, 'exclude');
+  await team.undo(team.bea);
+  return { ...team, twin: team.review.studies.find((id) => id !== team.study)! };
+}
+
+for (const side of ['duplicate', 'primary'])
+  test(`her vote on the other study replaces an undone one on the ${side} until the split`, async () => {
+    const { review, screening, study, twin, bea, percent } = await undoneWithTwin();
+    await body(screening.decide(bea, twin, 'include'));
+    const [duplicate, primary] = side === 'duplicate' ? [study, twin] : [twin, study];
+    await merge(review, duplicate, primary);
+    assert.equal(await percent(), '100.00');
+    await verified(review);
+
+    await split(review, duplicate);
+    assert.equal(await percent(), '0.00');
+    await verified(review);
+  });
+
+test('before the activation a merge carries no undone vote, which a split by 0.9.0 would leave behind', async (context) => {
+  const held = await Daemon.start({ activation: 'hold' });
+  context.after(() => held.done());
+  const { review, screening, study, twin, bea, percent } = await undoneWithTwin(held);
+  await merge(review, study, twin);
+  await body(screening.decide(bea, twin, 'include'));
+  assert.equal(await percent(), '100.00');
 });

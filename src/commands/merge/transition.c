@@ -14,6 +14,7 @@
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/gold_standing.h"
 #include "evidenced/workflow/study_event.h"
 #include "evidenced/workflow/study_rows.h"
@@ -69,6 +70,40 @@ static struct evd_outcome read_work(struct evd_call *call, struct evd_transition
     for (size_t i = 0; i < summary->profiles.count; i++)
         is_whole &= merge->profiles[i] != NULL;
     return evd_outcome_of(is_whole ? EVD_OK : EVD_STORE_IS_CORRUPT);
+}
+
+static void read_aliases(struct evd_call *call, struct evd_merge *merge) {
+    merge->alias_count = merge->primary->aliases.count;
+    merge->aliases = EVD_NEW_ARRAY(merge->arena, const struct evd_study *, merge->alias_count);
+    for (size_t i = 0; i < merge->alias_count; i++)
+        EVD_WANT(call, STUDY, merge->primary->aliases.items[i], &merge->aliases[i]);
+    evd_reader_fetch(call);
+}
+
+/* A merge may have taken them out of the primary's summary, but its outcome history names each as a cause. */
+static void read_own_withdrawals(struct evd_call *call, struct evd_merge *merge, evd_uuid profile) {
+    const size_t count = (size_t)evd_screening_find(merge->primary, profile)->outcome_seq;
+    const struct evd_outcome_version **versions =
+        EVD_NEW_ARRAY(merge->arena, const struct evd_outcome_version *, count);
+    const struct evd_decision **causes = EVD_NEW_ARRAY(merge->arena, const struct evd_decision *, count);
+    for (size_t i = 0; i < count; i++)
+        EVD_WANT(call, OUTCOME_VERSION, evd_made_id("outcomeVersion", merge->primary->base.id, profile, count - i),
+                 &versions[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        if (versions[i] != NULL) EVD_WANT(call, DECISION, versions[i]->decision, &causes[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        if (causes[i] != NULL && causes[i]->withdrawn && evd_decision_is_vote(causes[i]) &&
+            evd_uuid_equal(causes[i]->study, merge->primary->base.id))
+            *EVD_LIST_APPEND(merge->arena, merge->own_withdrawals) = causes[i];
+}
+
+static void split_off(struct evd_call *call, struct evd_merge *merge) {
+    const struct evd_canonical_summary *summary = evd_summary_of(merge->duplicate);
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        read_own_withdrawals(call, merge, summary->profiles.items[i].profile);
+    evd_merge_reverse(merge);
 }
 
 /* Refusals. */
@@ -265,11 +300,6 @@ static void fill_primary(struct evd_call *call, struct evd_transition *transitio
     struct evd_merge *merge = &transition->merge;
     const struct evd_study_update *update = &transition->updates[1];
     bool splits = transition->order.kind.value == EVD_STUDY_SPLIT;
-    merge->alias_count = update->before->aliases.count;
-    merge->aliases = EVD_NEW_ARRAY(merge->arena, const struct evd_study *, merge->alias_count);
-    for (size_t i = 0; i < merge->alias_count; i++)
-        EVD_WANT(call, STUDY, update->before->aliases.items[i], &merge->aliases[i]);
-    evd_reader_fetch(call);
     if (changes_identities(transition)) merge->withheld = read_identities(call, merge, identities);
     merge->is_primary_assessed = is_assessed(update->workflow, splits ? update->study : update->before);
     merge->is_duplicate_assessed = is_assessed(update->workflow, merge->duplicate);
@@ -317,7 +347,8 @@ static struct evd_outcome prepare(struct evd_call *call, struct evd_transition *
     struct evd_merge *merge = &transition->merge;
     *merge = (struct evd_merge){.arena = evd_call_arena(call),
                                 .duplicate = transition->updates[0].study,
-                                .prefer_duplicate = transition->order.prefer_duplicate};
+                                .prefer_duplicate = transition->order.prefer_duplicate,
+                                .carries_withdrawals = evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS};
     struct evd_outcome outcome = read_work(call, transition);
     for (size_t i = 0; i < transition->count && outcome.code == EVD_OK; i++) {
         if (!transition->order.automatic) release_own_claims(call, transition->updates[i].study);
@@ -325,7 +356,8 @@ static struct evd_outcome prepare(struct evd_call *call, struct evd_transition *
     }
     if (outcome.code != EVD_OK || transition->count == 1) return outcome;
     merge->primary = transition->updates[1].study;
-    if (transition->order.kind.value == EVD_STUDY_SPLIT) evd_merge_reverse(merge);
+    read_aliases(call, merge);
+    if (transition->order.kind.value == EVD_STUDY_SPLIT) split_off(call, merge);
     /* A split shrinks the primary, but chooses again among the sessions of all its remaining aliases. */
     if (merge->resolutions.count > MAX_RESOLUTIONS)
         return evd_size_exceeded(merge->arena, MAX_RESOLUTIONS, "competing sessions on the remaining duplicates");

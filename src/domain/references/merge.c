@@ -3,6 +3,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/base/bits.h"
 #include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/screening/cancelled_vote.h"
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/standing.h"
@@ -97,6 +98,8 @@ static void offer_vote(struct evd_merge *merge, struct evd_profile_summary *entr
     bool wins = current == NULL || evd_uuids_contain(merge->prefer_duplicate, vote->reviewer) ||
                 (evd_vote_counts(vote, profile) && !evd_vote_counts(current, profile));
     if (wins) EVD_LIST_PUT(merge->arena, entry->votes, current, vote);
+    const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, vote->reviewer);
+    if (withdrawal != NULL) EVD_LIST_PUT(merge->arena, entry->withdrawals, withdrawal, NULL);
     if (current == NULL) return;
     const struct evd_superseded_vote loser = {
         .profile = profile->base.id, .vote = evd_arena_copy(merge->arena, wins ? current : vote, sizeof *vote)};
@@ -126,9 +129,28 @@ static void withdraw_vote(const struct evd_merge *merge, struct evd_profile_summ
 /* A withdrawal says that its author has taken part, and may stay rated. One that cancelled a vote says neither. */
 static void offer_withdrawal(const struct evd_merge *merge, struct evd_profile_summary *entry,
                              const struct evd_vote *withdrawal) {
+    if (evd_screening_vote(entry, withdrawal->reviewer) != NULL) return;
     const struct evd_vote *current = evd_screening_withdrawal(entry, withdrawal->reviewer);
     if (current == NULL || (current->cancels && !withdrawal->cancels))
         EVD_LIST_PUT(merge->arena, entry->withdrawals, current, withdrawal);
+}
+
+/* Her vote or withdrawal on the duplicate may have displaced one on the primary, or on an alias that remains. */
+static void restore_withdrawal(const struct evd_merge *merge, struct evd_profile_summary *entry, evd_uuid reviewer) {
+    for (size_t i = 0; i < merge->own_withdrawals.count; i++) {
+        const struct evd_decision *own = merge->own_withdrawals.items[i];
+        if (!evd_uuid_equal(own->profile, entry->profile) || !evd_uuid_equal(own->author, reviewer)) continue;
+        const struct evd_vote withdrawal = evd_vote_of(own);
+        offer_withdrawal(merge, entry, &withdrawal);
+        break;
+    }
+    for (size_t i = 0; merge->carries_withdrawals && i < merge->alias_count; i++) {
+        const struct evd_study *alias = merge->aliases[i];
+        if (alias == NULL || !evd_uuids_contain(merge->primary->aliases, alias->base.id)) continue;
+        const struct evd_vote *withdrawal =
+            evd_screening_withdrawal(evd_screening_find(alias, entry->profile), reviewer);
+        if (withdrawal != NULL) offer_withdrawal(merge, entry, withdrawal);
+    }
 }
 
 static void store_screening(const struct evd_merge *merge, struct evd_profile_summary *entry,
@@ -196,7 +218,7 @@ static void merge_screening(struct evd_merge *merge, const struct evd_profile_su
     struct evd_profile_summary entry = *evd_screening_find(merge->primary, from->profile);
     for (size_t i = 0; i < from->votes.count; i++)
         offer_vote(merge, &entry, profile, &from->votes.items[i]);
-    for (size_t i = 0; i < from->withdrawals.count; i++)
+    for (size_t i = 0; merge->carries_withdrawals && i < from->withdrawals.count; i++)
         offer_withdrawal(merge, &entry, &from->withdrawals.items[i]);
     if (entry.adjudication == NULL) {
         entry.adjudication = from->adjudication;
@@ -211,12 +233,15 @@ static void merge_screening(struct evd_merge *merge, const struct evd_profile_su
 static void split_screening(const struct evd_merge *merge, const struct evd_profile_summary *from,
                             const struct evd_profile *profile) {
     struct evd_profile_summary entry = *evd_screening_find(merge->primary, from->profile);
-    for (size_t i = 0; i < from->votes.count; i++)
+    for (size_t i = 0; i < from->votes.count; i++) {
         withdraw_vote(merge, &entry, &from->votes.items[i]);
+        restore_withdrawal(merge, &entry, from->votes.items[i].reviewer);
+    }
     for (size_t i = 0; i < from->withdrawals.count; i++) {
         const struct evd_vote *leaving = &from->withdrawals.items[i],
                               *current = evd_screening_withdrawal(&entry, leaving->reviewer);
         if (is_same_vote(current, leaving)) EVD_LIST_PUT(merge->arena, entry.withdrawals, current, NULL);
+        restore_withdrawal(merge, &entry, leaving->reviewer);
     }
     const struct evd_merge_conflict *conflict = entry.merge_conflict;
     entry.merge_conflict = conflict_after_split(merge, &entry, profile);

@@ -16,3 +16,16 @@ bool evd_decision_cancels_vote(const struct evd_decision *decision, const struct
     if (entry->votes.count == 1 && entry->withdrawals.count == cancelled) return is_independent || cancelled > 0;
     return is_independent && !entry->revealed && (int64_t)rated < evd_agreement_quorum(agreement);
 }
+
+struct evd_vote evd_vote_of(const struct evd_decision *decision) {
+    return (struct evd_vote){.reviewer = decision->author,
+                             .decision = decision->base.id,
+                             .verdict = decision->verdict,
+                             .reason = decision->reason,
+                             .profile_seq = decision->profile_seq,
+                             .origin = decision->origin,
+                             .unsure = decision->unsure,
+                             .drawn_at = decision->drawn_at,
+                             .cancels = decision->cancels,
+                             .stays_rated = decision->stays_rated};
+}

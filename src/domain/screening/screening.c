@@ -1,6 +1,7 @@
 #include "evidenced/domain/screening/screening.h"
 
 #include "evidenced/domain/error_codes.h"
+#include "evidenced/domain/screening/cancelled_vote.h"
 #include "evidenced/domain/screening/recheck.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/quote.h"
@@ -301,16 +302,7 @@ struct evd_name evd_adjudication_origin_of(const struct evd_profile_summary *ent
 
 static void add_decision(struct evd_profile_summary *entry, const struct evd_decision *decision,
                          struct evd_arena *arena) {
-    struct evd_vote vote = {.reviewer = decision->author,
-                            .decision = decision->base.id,
-                            .verdict = decision->verdict,
-                            .reason = decision->reason,
-                            .profile_seq = decision->profile_seq,
-                            .origin = decision->origin,
-                            .unsure = decision->unsure,
-                            .drawn_at = decision->drawn_at,
-                            .cancels = decision->cancels,
-                            .stays_rated = decision->stays_rated};
+    struct evd_vote vote = evd_vote_of(decision);
     if (evd_decision_is_vote(decision)) {
         const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, vote.reviewer),
                               *previous = evd_screening_vote(entry, vote.reviewer);

@@ -26,6 +26,11 @@ struct evd_merge {
     size_t alias_count;
     unsigned withheld;                               /* fields that the primary must not take */
     bool is_primary_assessed, is_duplicate_assessed; /* it has work that needs the full text */
+    bool carries_withdrawals; /* from EVD_LEVEL_SAFE_DEFAULTS, because an older daemon's split would leave them */
+    struct {
+        const struct evd_decision **items;
+        size_t count;
+    } own_withdrawals; /* for a split: those made on the primary itself, each profile's newest first */
     struct {
         struct evd_merge_resolution *items;
         size_t count;
@@ -35,6 +40,7 @@ struct evd_merge {
 /**
  * Make the duplicate an alias of the primary. A reviewer who worked on both counts once: with the session that is
  * further along and the vote that is still valid, or else with their work on the primary.
+ * Her undone vote counts only if she has no vote on either study.
  * Opposite screening outcomes become a conflict.
  * Returns SizeLimitExceeded when the primary cannot hold the result.
  */

@@ -24,4 +24,7 @@
 bool evd_decision_cancels_vote(const struct evd_decision *decision, const struct evd_profile_summary *entry,
                                const struct evd_agreement *agreement, enum evd_exposure_class by_messages);
 
+/** What a study's summary holds of a vote, a withdrawal or an adjudication. */
+struct evd_vote evd_vote_of(const struct evd_decision *decision);
+
 #endif

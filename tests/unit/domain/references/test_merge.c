@@ -38,7 +38,8 @@ static void change(struct evd_study *studies, size_t which, bool splits, bool is
                               .profiles = profiles,
                               .aliases = aliases,
                               .alias_count = studies->aliases.count,
-                              .is_primary_assessed = is_assessed};
+                              .is_primary_assessed = is_assessed,
+                              .carries_withdrawals = true};
     for (size_t i = 0; i < merge.alias_count; i++)
         aliases[i] = &studies[studies->aliases.items[i].bytes[0] - 1];
     if (splits)
@@ -143,6 +144,22 @@ START_TEST(an_undone_vote_counts_as_taking_part_in_the_primary_until_the_split) 
 }
 END_TEST
 
+START_TEST(a_split_leaves_the_undone_vote_of_another_duplicate) {
+    struct evd_study studies[] = THREE_STUDIES;
+    evd_arena_init(&arena, EVD_MIB);
+    agreement.mode = evd_name_of(EVD_AGREEMENT_DUAL);
+    undo(&studies[1], false);
+    undo(&studies[2], false);
+    MERGE(1);
+    MERGE(2);
+    SPLIT(1);
+    ck_assert(evd_screening_took_part(evd_screening_find(studies, profile.base.id), (evd_uuid){{1}}));
+    SPLIT(2);
+    ck_assert_uint_eq(evd_screening_find(studies, profile.base.id)->withdrawals.count, 0);
+    evd_arena_done(&arena);
+}
+END_TEST
+
 START_TEST(a_primary_takes_the_further_retrieval_status_until_the_split) {
     enum { NONE, SOUGHT = EVD_RETRIEVAL_SOUGHT, GOT = EVD_RETRIEVAL_RETRIEVED, LOST = EVD_RETRIEVAL_NOT_RETRIEVED };
     static const struct {
@@ -195,5 +212,6 @@ END_TEST
 EVD_TEST_MAIN("domain: merge", opposite_outcomes_become_a_conflict_until_the_split,
               a_merge_conflict_outlasts_other_merges_and_ends_with_a_decision,
               an_undone_vote_counts_as_taking_part_in_the_primary_until_the_split,
+              a_split_leaves_the_undone_vote_of_another_duplicate,
               a_primary_takes_the_further_retrieval_status_until_the_split,
               a_split_takes_back_only_what_nobody_changed_and_no_other_alias_has)
