@@ -171,3 +171,23 @@ test('a session needs no additions while screening excludes its study', async ()
   await body(screening.decide(ada, first, 'exclude'));
   assert.equal(await needsAdditions(), false);
 });
+
+test('a profile’s only first stage gives it up only once it says what Maybes do', async () => {
+  const review = await Review.create(daemon);
+  const { admin, path } = review;
+  const post = (to: string, request: object) => posted(admin, `${path}/${to}`, request);
+  const { id: first } = await post('stages', { name: 'Every study', profile: SINGLE });
+  const { profileId } = await read(review, `/stages/${first}`);
+  const { profile: other } = await Screening.add(review, SINGLE);
+  await post('stages', { name: 'Full text', profileId, requiresInclude: other });
+  const settings = { baseVersion: 1, profileId: other };
+  for (const { detail } of [
+    await admin.refused('Refused', 'DELETE', `${path}/stages/${first}`),
+    await admin.refused('Refused', 'POST', `${path}/stages/${first}/settings`, { body: settings }),
+  ])
+    assert.match(detail, /present criteria, Maybes alone include a study/);
+
+  const definition = { agreement: { mode: 'single', unsureIsConflict: false } };
+  await post(`profiles/${profileId}/draft`, { baseVersion: 1, definition });
+  await post(`stages/${first}/settings`, settings);
+});

@@ -5,6 +5,7 @@
 #include "evidenced/workflow/definition.h"
 
 #include "commands/support.h"
+#include "evidenced/domain/stages/maybe_rule.h"
 #include "evidenced/runtime/bulk_lock.h"
 
 struct target {
@@ -43,7 +44,9 @@ static struct evd_outcome use_of_stage(struct evd_call *call, const struct evd_w
     if (has_entry(call, EVD_INDEX_change_requests, stage->base.id)) return in_use("This stage has change requests.");
     if (has_entry(call, EVD_INDEX_model_runs, stage->base.id))
         return in_use("A language model was run in this stage, and the manuscript must report that.");
-    return evd_chain_refuse_gap(call, workflow, stage->base.id, NULL);
+    const struct evd_outcome gap = evd_chain_refuse_gap(call, workflow, stage->base.id, NULL);
+    if (gap.code != EVD_OK) return gap;
+    return evd_maybe_rule_refuse(workflow, evd_workflow_stage(workflow, stage->base.id), NULL, NULL);
 }
 
 static struct evd_outcome use_by_stages(struct evd_call *call, const struct evd_workflow *workflow, evd_uuid id) {

@@ -6,7 +6,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/reconciliation/checking.h"
 #include "evidenced/domain/screening/ranking.h"
-#include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/stages/maybe_rule.h"
 #include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
@@ -82,17 +82,8 @@ static struct evd_outcome refuse_order(struct evd_call *call, const struct setti
     return evd_size_exceeded(evd_call_arena(call), EVD_RANKED_STAGES, "stages with priority order in a project");
 }
 
-/* A new version would make the `profileVersion` that the caller holds stale, so the caller publishes it. */
 static struct evd_outcome refuse_assumed_maybe_rule(const struct settings_change *change) {
-    if (change->profile == NULL || !evd_profile_assumes_maybes(change->profile) ||
-        !evd_settings_make_later_screening(change->workflow, &change->settings))
-        return evd_ok();
-    struct evd_outcome refusal = evd_refused(
-        EVD_REASON_ADMISSION,
-        EVD_TEXT("Under these criteria, Maybes alone include a study, as at title and abstract. "
-                 "This stage would follow another screening, so first edit the criteria to say what Maybes do."));
-    refusal.advice = "Edit the profile to give `unsureIsConflict`, which is usually true at full text, and publish it.";
-    return refusal;
+    return evd_maybe_rule_refuse(change->workflow, change->old, &change->settings, change->profile);
 }
 
 static struct evd_outcome refuse_bindings(struct evd_call *call, const struct settings_change *change) {

@@ -45,20 +45,6 @@ bool evd_workflow_uses_profile(const struct evd_workflow *workflow, evd_uuid pro
     return false;
 }
 
-bool evd_settings_make_later_screening(const struct evd_workflow *workflow,
-                                       const struct evd_settings_version *settings) {
-    if (evd_uuid_is_nil(settings->profile) || evd_uuid_is_nil(settings->requires_include)) return false;
-    bool was_later = evd_workflow_uses_profile(workflow, settings->profile);
-    for (size_t i = 0; i < workflow->count; i++) {
-        const struct evd_settings_version *present = workflow->stages[i].settings;
-        if (!evd_uuid_equal(present->profile, settings->profile) || !evd_uuid_is_nil(present->requires_include))
-            continue;
-        if (!evd_uuid_equal(present->stage, settings->stage)) return false;
-        was_later = false;
-    }
-    return !was_later;
-}
-
 static bool precedes_screening(const struct evd_workflow *workflow, evd_uuid profile) {
     for (size_t i = 0; i < workflow->count; i++)
         if (evd_uuid_equal(workflow->stages[i].settings->requires_include, profile) &&

@@ -24,13 +24,6 @@ bool evd_screening_sequence_init(struct evd_screening_sequence *order, const str
 /** Nil for a review without screening. */
 evd_uuid evd_screening_sequence_last(const struct evd_screening_sequence *order);
 
-/**
- * Do these settings, of a new stage or in place of a stage's present ones, make their profile a later screening? It is
- * one once all of its stages require an inclusion.
- */
-bool evd_settings_make_later_screening(const struct evd_workflow *workflow,
-                                       const struct evd_settings_version *settings);
-
 /** Does a stage screen under this profile? False for nil. */
 bool evd_workflow_uses_profile(const struct evd_workflow *workflow, evd_uuid profile);
 
