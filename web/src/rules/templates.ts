@@ -94,6 +94,13 @@ function reasonsOf({ exclusionReasons }: Templates, { kind }: Scope) {
     .map((reason) => ({ ...reason, label: labels[reason.id] ?? reason.label }));
 }
 
+/**
+ * What a new profile says about Maybes. An older daemon has no default for a later screening. A first screening says
+ * nothing, because `false` would count as the lead's choice if it later follows another.
+ */
+export const maybeRuleOf = (followsScreening: boolean): { unsureIsConflict?: true } =>
+  followsScreening ? { unsureIsConflict: true } : {};
+
 /** The body of `POST …/setup`: two screening stages, and one extraction form. */
 export function reviewSetup(plan: Plan): Schemas['SetupRequest'] {
   const { templates, kind, team, criteria, outcomes = [] } = plan;
@@ -101,7 +108,7 @@ export function reviewSetup(plan: Plan): Schemas['SetupRequest'] {
   const { reviewers, consensus } = team;
   const profile = (isFullText: boolean): Schemas['ProfileDefinitionInput'] => ({
     criteria: criteria || undefined,
-    agreement: { mode: reviewers === 1 ? 'single' : 'dual', consensus },
+    agreement: { mode: reviewers === 1 ? 'single' : 'dual', consensus, ...maybeRuleOf(isFullText) },
     exclusionReasons: reasonsOf(templates, scope),
     reasonRequired: isFullText,
   });

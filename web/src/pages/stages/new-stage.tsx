@@ -8,6 +8,7 @@ import { readTeamSize } from '../../components/stages/stage-team';
 import { lastScreening } from '../../components/study/filters';
 import { StudySourceField } from './study-source-field';
 import { agreementOf, inheritedSize, type TeamSize } from '../../rules/team-size';
+import { maybeRuleOf } from '../../rules/templates';
 import { TeamSizePicker } from '../../components/stages/team-size-picker';
 
 export function NewStagePage() {
@@ -25,7 +26,8 @@ export function NewStagePage() {
   async function create(data: FormData) {
     const name = textOf(data, 'name');
     const requiresInclude = source || null;
-    const work = formId ? { formId } : { profile: { agreement: agreementOf(size) } };
+    const agreement = { ...agreementOf(size), ...maybeRuleOf(requiresInclude !== null) };
+    const work = formId ? { formId } : { profile: { agreement } };
     const { id } = await api.post('/stages', {}, { name, ...work, requiresInclude }, { resultPage: link('stages') });
     navigate(link('stages', id));
   }

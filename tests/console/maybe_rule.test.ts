@@ -1,0 +1,48 @@
+// What the console says about Maybes when it creates or edits criteria.
+import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
+import { posted, read } from '../http/support/publishing.js';
+import { Review } from '../http/support/review.js';
+import { Screening } from '../http/support/screening.js';
+import { click, textbox } from './browser.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
+
+const SINGLE = { agreement: { mode: 'single' } } as const;
+
+/** The body of the POST that the button sends to a path with this ending. */
+async function sentBy(page: Page, button: string, ending: string) {
+  const response = page.waitForResponse((each) => each.request().method() === 'POST' && each.url().endsWith(ending));
+  await click(page, button);
+  return (await response).request().postDataJSON();
+}
+
+story('a later screening states its Maybe rule, for which a daemon of 0.9.0 has no default', async () => {
+  const review = await Review.create(daemon);
+  const page = await open(review.admin, `/projects/${review.project}/stages`);
+  const { stages } = await sentBy(page, 'Add screening and extraction', '/setup');
+  assert.equal(stages[0].profile.agreement.unsureIsConflict, undefined);
+  assert.equal(stages[1].profile.agreement.unsureIsConflict, true);
+
+  const next = await open(review.admin, `/projects/${review.project}/new-stage`);
+  await textbox(next, 'Name of the stage').fill('A third look');
+  const { profile } = await sentBy(next, 'Add the stage', '/stages');
+  assert.equal(profile.agreement.unsureIsConflict, true);
+});
+
+story('saving the criteria as they are shown lets their stage follow another screening', async () => {
+  const review = await Review.create(daemon);
+  const stages = `${review.path}/stages`;
+  const { id } = await posted(review.admin, stages, {
+    name: 'Full text',
+    profile: { ...SINGLE, criteria: 'Adults' },
+  });
+  const page = await open(review.admin, `/projects/${review.project}/protocol`);
+  await click(page, 'Edit the criteria');
+  await sentBy(page, 'Save', '/publications');
+
+  const { profile: requiresInclude } = await Screening.add(review, SINGLE);
+  await posted(review.admin, `${stages}/${id}/settings`, { baseVersion: 1, requiresInclude });
+  assert.equal((await read(review, `/stages/${id}`)).requiresInclude, requiresInclude);
+});
