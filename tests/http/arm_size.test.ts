@@ -183,22 +183,59 @@ test('before the activation no form asks for an arm’s n, and marks work all th
   await verified(trial.review);
 });
 
-test('an n that only an old draft holds is shown as an answer once the form asks for it', async (context) => {
+/** Before the activation, Ada has noted an n of 300 in a draft. */
+async function oldDraft(context: TestContext) {
   const held = await Daemon.start({ activation: 'hold' });
   context.after(() => held.done());
   const trial = await SizedTrial.of(held, 1);
   const ada = await trial.review.member('reviewer');
   const tab = new Tab(trial.review, ada);
-  const draft = { ...tab.body({}), content: { answers: withOldNotes(300) } };
-  tab.learn(await body(ada.ask('PUT', tab.at, { body: draft, headers: tab.condition })));
+  const autosave = async (answers: object[], more = {}) => {
+    const draft = { ...tab.body({}), content: { answers }, ...more };
+    tab.learn(await body(ada.ask('PUT', tab.at, { body: draft, headers: tab.condition })));
+  };
+  await autosave(withOldNotes(300));
   const drafted = async () => (await body(ada.get(tab.at))).content.answers;
+  return { held, trial, ada, tab, autosave, drafted };
+}
+
+test('an n that only an old draft holds is shown as an answer once the form asks for it', async (context) => {
+  const { held, trial, ada, tab, drafted } = await oldDraft(context);
   await activate(held);
   assert.deepEqual(valuesOf(await drafted(), SIZE), []);
 
   await trial.publish({});
   assert.deepEqual(valuesOf(await drafted(), SIZE), [300]);
+  assert.deepEqual(
+    (await drafted()).flatMap(({ notes }: { notes?: string }) => notes ?? []),
+    ['Oral'],
+  );
   await trial.complete(ada, await drafted(), { draft: tab.named });
   assert.deepEqual(valuesOf((await trial.session(ada)).answers, SIZE), [300]);
+});
+
+test('an old draft’s n outlasts an autosave after the activation, and stays cleared on the new form', async (context) => {
+  const { held, trial, autosave, drafted } = await oldDraft(context);
+  await activate(held);
+  const withoutSize = await drafted();
+  await autosave(withoutSize);
+  await trial.publish({});
+  assert.deepEqual(valuesOf(await drafted(), SIZE), [300]);
+
+  await autosave(withoutSize, { formVersion: 2 });
+  assert.deepEqual(valuesOf(await drafted(), SIZE), []);
+});
+
+test('an old conflict copy shows its n as an answer too', async (context) => {
+  const { held, trial, ada, tab } = await oldDraft(context);
+  const other = tab.beside();
+  const late = { ...other.body({}), content: { answers: withOldNotes(285) } };
+  await ada.ask('PUT', tab.at, { body: late, headers: other.condition });
+  await activate(held);
+  await trial.publish({});
+  const [copy] = await tab.copies();
+  const { content } = await body(ada.get(`${tab.at}/conflicts/${copy!.id}`));
+  assert.deepEqual(valuesOf(content.answers, SIZE), [285]);
 });
 
 test('an old form gains the n at its next publication: nobody owes it, and nothing is outdated or moves', async (context) => {

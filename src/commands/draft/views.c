@@ -24,7 +24,7 @@ static void draft_read(struct evd_call *call) {
     struct get_draft *state = EVD_CALL_STATE(call, get_draft);
     state->draft = evd_own_draft_read(call);
     if (state->draft != NULL && state->draft->content != NULL)
-        state->shown = evd_old_draft_sizes_read(call, *state->draft->content);
+        state->shown = evd_old_draft_sizes_read(call, *state->draft->content, state->draft->form_version);
 }
 
 static void draft_derive(struct evd_call *call) {
@@ -102,12 +102,16 @@ const struct evd_command evd_command_list_draft_copies = {
 
 struct get_copy {
     const struct evd_draft_copy *copy;
+    struct evd_draft_content shown; /* as for a draft */
 };
 
 static void copy_read(struct evd_call *call) {
     struct get_copy *state = EVD_CALL_STATE(call, get_copy);
     EVD_WANT(call, DRAFT_COPY, call->ids.copy, &state->copy);
     evd_path_study_read(call);
+    evd_reader_fetch(call);
+    if (state->copy != NULL && state->copy->content != NULL)
+        state->shown = evd_old_draft_sizes_read(call, *state->copy->content, state->copy->form_version);
 }
 
 static struct evd_outcome copy_refuse(struct evd_call *call) {
@@ -117,9 +121,9 @@ static struct evd_outcome copy_refuse(struct evd_call *call) {
 }
 
 static void copy_derive(struct evd_call *call) {
-    const struct evd_draft_copy *copy = ((struct get_copy *)call->state)->copy;
-    struct evd_draft_copy_view view = view_of(copy);
-    view.content = show_content(call, copy->content);
+    const struct get_copy *state = call->state;
+    struct evd_draft_copy_view view = view_of(state->copy);
+    view.content = state->copy->content == NULL ? NULL : show_content(call, &state->shown);
     evd_call_receipt(call, &evd_type_draft_copy_view, &view);
 }
 

@@ -42,11 +42,9 @@ struct evd_revision_list evd_old_gold_sizes_read(struct evd_call *call, const st
     return read_with_sizes(call, gold->form, gold->form_version, list_of_answers(answers));
 }
 
-/* Without what their marks say: an arm whose n is blank beside newer copies was cleared on purpose. */
 static struct evd_revision_list list_of_changes(const struct evd_draft_content *content, struct evd_arena *arena) {
     const size_t count = content->answers.count;
     struct evd_annotation_revision *revisions = EVD_NEW_ARRAY(arena, struct evd_annotation_revision, count);
-    struct evd_answer_marks *no_marks = EVD_NEW(arena, struct evd_answer_marks);
     struct evd_revision_list list = {EVD_NEW_ARRAY(arena, const struct evd_annotation_revision *, count), count};
     for (size_t i = 0; i < count; i++) {
         const struct evd_answer_change *change = &content->answers.items[i];
@@ -55,7 +53,7 @@ static struct evd_revision_list list_of_changes(const struct evd_draft_content *
                                                         .value = change->value,
                                                         .notes = change->notes,
                                                         .quotes = EVD_QUOTES_INIT(change->quotes),
-                                                        .marks = change->marks == NULL ? NULL : no_marks};
+                                                        .marks = change->marks};
         list.items[i] = &revisions[i];
     }
     return list;
@@ -68,18 +66,6 @@ static struct evd_answer_change change_of_size(const struct evd_annotation_revis
                                       .quotes = EVD_QUOTES_INIT(size->quotes)};
 }
 
-struct evd_draft_content evd_old_draft_sizes_read(struct evd_call *call, struct evd_draft_content stored) {
-    struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_revision_list read = read_with_sizes(call, call->ids.form, 0, list_of_changes(&stored, arena));
-    struct evd_draft_content all = stored;
-    if (read.count == stored.answers.count) return stored;
-    all.answers.items =
-        EVD_ARRAY_COPY(arena, stored.answers.items, stored.answers.count, read.count - stored.answers.count);
-    for (; all.answers.count < read.count; all.answers.count++)
-        all.answers.items[all.answers.count] = change_of_size(read.items[all.answers.count]);
-    return all;
-}
-
 /* Is it withdrawn itself, or with an element above it? */
 static bool is_size_withdrawn(const struct evd_answer *size, const struct evd_draft_content *given,
                               struct evd_arena *arena) {
@@ -90,6 +76,30 @@ static bool is_size_withdrawn(const struct evd_answer *size, const struct evd_dr
             return true;
     }
     return evd_answers_below(size, 1, given->withdrawn.items, given->withdrawn.count, arena)[0];
+}
+
+static struct evd_answer place_of(const struct evd_annotation_revision *size) {
+    return (struct evd_answer){.question = size->question, .path = size->path.items, .path_count = size->path.count};
+}
+
+struct evd_draft_content evd_old_draft_sizes_read(struct evd_call *call, struct evd_draft_content stored,
+                                                  int64_t form_version) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_revision_list changes = list_of_changes(&stored, arena),
+                                   read = read_with_sizes(call, call->ids.form, form_version, changes);
+    if (read.items == changes.items) return stored;
+    struct evd_draft_content all = stored;
+    all.answers.items = EVD_ARRAY_COPY(arena, stored.answers.items, changes.count, read.count - changes.count);
+    for (size_t i = 0; i < changes.count; i++) {
+        all.answers.items[i].notes = read.items[i]->notes;
+        all.answers.items[i].marks = read.items[i]->marks;
+    }
+    for (size_t i = changes.count; i < read.count; i++) {
+        const struct evd_answer size = place_of(read.items[i]);
+        if (!is_size_withdrawn(&size, &stored, arena))
+            all.answers.items[all.answers.count++] = change_of_size(read.items[i]);
+    }
+    return all;
 }
 
 static struct evd_answer_change *find_size_change(const struct evd_answer *size, const struct evd_draft_content *all) {
@@ -115,8 +125,7 @@ struct evd_draft_content evd_old_sizes_add(struct evd_call *call, const struct e
     all.answers.items = EVD_ARRAY_COPY(arena, given.answers.items, given.answers.count, read.count - stored.count);
     for (size_t i = stored.count; i < read.count; i++) {
         const struct evd_annotation_revision *shown = read.items[i];
-        const struct evd_answer size = {
-            .question = shown->question, .path = shown->path.items, .path_count = shown->path.count};
+        const struct evd_answer size = place_of(shown);
         struct evd_answer_change *change = find_size_change(&size, &all);
         /* The client names the revision that it was shown, which is the arm's. */
         if (change != NULL && evd_uuid_equal(change->base_revision, shown->base.id))

@@ -18,8 +18,12 @@ struct evd_revision_list evd_old_session_sizes_read(struct evd_call *call,
 struct evd_revision_list evd_old_gold_sizes_read(struct evd_call *call, const struct evd_gold_snapshot *gold,
                                                  const struct evd_answers *answers);
 
-/** A draft of the call's form, followed by each n that its old notes hold, if the published form asks for it. */
-struct evd_draft_content evd_old_draft_sizes_read(struct evd_call *call, struct evd_draft_content stored);
+/**
+ * A draft or conflict copy of the call's form, followed by each n that its notes or its results' copies hold. That is
+ * only if the published form asks for an arm's n, and `form_version`, on which it was typed, does not.
+ */
+struct evd_draft_content evd_old_draft_sizes_read(struct evd_call *call, struct evd_draft_content stored,
+                                                  int64_t form_version);
 
 /**
  * The changes that a Save stores if it is the session's first under a `definition` that asks for an arm's n: the
