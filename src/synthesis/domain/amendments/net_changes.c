@@ -52,14 +52,12 @@ static bool is_fixed(const struct run *run, const struct evd_plan_edit *first) {
 
 static void add_amendments(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
     bool has_baseline = is_fixed(run, first);
-    while (!has_baseline && first <= last && !first->has_reason)
-        first++;
-    if (first > last) return;
-    /* Without the edit that undid it, an explained one would read as if it still held. */
-    has_baseline = has_baseline || is_empty(difference(run, first, last, EVD_ALL_PARTS));
     for (const struct evd_plan_edit *edit = first; edit <= last; edit++) {
         if (!edit->has_reason && !(has_baseline && edit == last)) continue;
-        add_amendment(run, has_baseline ? first : edit, edit);
+        if (!has_baseline) first = edit;
+        /* Without the edit that undid it, an explained one would read as if it still held. */
+        has_baseline = has_baseline || is_empty(difference(run, edit, last, EVD_ALL_PARTS));
+        add_amendment(run, first, edit);
         first = edit + 1;
     }
 }

@@ -391,6 +391,8 @@ START_TEST(an_amendment_is_a_net_difference_from_a_fixed_protocol) {
         {"|A!", true, ">A "},
         {"AB!A", false, "A>B B>A ?"},
         {"AB!A!", false, "A>B B>A "},
+        {"AB!C!B", false, "A>B B>C C>B ?"},
+        {"AB!CD!C", false, "A>B C>D D>C ?"},
         {"A|B!A", true, "A>B B>A "},
         {"A|BA!", true, "?"},
     };
