@@ -64987,7 +64987,8 @@ components:
             each path.
         needsAdditions:
           type: boolean
-          description: It counts, and a publication asks for what was added to the form since. Complete it on the published version.
+          description: It counts, and a publication asks for what was added to the form since. Complete it on the published
+            version. False for a study that screening has since dropped.
         soughtFormVersion:
           type: integer
           format: int64

@@ -398,7 +398,7 @@ types:
     description: A session's current state.
     members:
       exposureClass: "What the reviewer knew of others' answers at the newest version; null before the first."
-      needsAdditions: "It counts, and a publication asks for what was added to the form since. Complete it on the published version."
+      needsAdditions: "It counts, and a publication asks for what was added to the form since. Complete it on the published version. False for a study that screening has since dropped."
       soughtFormVersion: "A load completed it without all that the form gained after this version. Ask for that too before the next Complete."
       draftEtag: The draft's etag; null when there is no draft.
       presentNames: Of the outcomes that were renamed.

@@ -45,7 +45,7 @@ export function HistoryChange({ change, isAmendment }: Props) {
       {dialog === 'reason' && (
         <ReasonDialog
           title="Report as an amendment"
-          about={`${summary} The paper will list this with your reason, unless it was undone.`}
+          about={`${summary} The paper will list this with your reason, even if it was undone.`}
           submit="Save"
           onSubmit={explain}
           onClose={close}

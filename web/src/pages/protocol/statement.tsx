@@ -34,7 +34,7 @@ export function Statement({ statement, protocol, draft, isBinding, children }: P
     const request = { baseVersion: version, statements: { ...clearedStatements(statements), ...values } };
     const { stamp } = await api.post('/protocol', {}, request);
     if (!reason) return;
-    // A change that undoes another leaves no amendment, and its reason must not explain an earlier one.
+    // Undoing an unexplained change leaves no amendment, and this reason must not explain an earlier one.
     const made = (await api.get('/protocol', {})).amendments.find((amendment) => amendment.stamp === stamp);
     if (made)
       await api.post('/protocol/reasons', {}, { amendmentId: made.id, baseVersion: made.reasonVersion, reason });
