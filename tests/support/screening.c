@@ -225,8 +225,8 @@ static void run_reports(struct run *run) {
     step(run, &evd_command_list_flow_studies, 0, 8, NULL);
     step(run, &evd_command_freeze_flow, 0, 32, json_of("{'name':'R'}"));
     step(run, &evd_command_list_flow_reports, 0, 2, NULL);
-    step(run, &evd_command_get_profile_agreement, 0, 15, NULL);
-    step(run, &evd_command_get_form_agreement, 0, 15, NULL);
+    step(run, &evd_command_get_profile_agreement, 0, 12, NULL);
+    step(run, &evd_command_get_form_agreement, 0, 12, NULL);
 }
 
 /* The fixture has no trainer, so this stores what it would for a new stage with one label. */
@@ -272,7 +272,7 @@ static void run_model(struct house *house, void (*budgeted)(const struct evd_com
          json_of("{'readings':[{'studyId':%s,'answer':'unsure'}]}", quote(study).text));
     run->ids.study = study;
     step(run, &evd_command_review_reading, 0, 11, screening_body(&evd_command_review_reading));
-    step(run, &evd_command_get_model_run, 0, 16, NULL);
+    step(run, &evd_command_get_model_run, 0, 17, NULL);
     reply_done(&run->last);
 }
 

@@ -7,7 +7,7 @@
 #include "evidenced/records/keys.h"
 #include "runtime/private.h"
 
-#define BUDGET_BYTES (128 * EVD_MIB)
+#define BUDGET_BYTES (64 * EVD_MIB)
 #define LIMIT_BYTES  (EVD_LIMIT_RESULT_CACHE_BYTES + BUDGET_BYTES / 4)
 #define PART_BYTES   (10 * EVD_MIB) /* four of them fit */
 
