@@ -26,6 +26,7 @@ story('a far row of a plot gets its cells when it is scrolled to, chosen by keyb
 
   await reopen();
   assert.equal(await page.locator('.analysis-study').count(), 0, 'a folded list is not drawn');
+  assert.match((await rows.last().getAttribute('aria-label'))!, /^Author99 2020 .*\[.+, .+\] [\d.]+%$/);
   await audit(page, 'long-plot');
   await rows.last().scrollIntoViewIfNeeded();
   await last.waitFor();

@@ -42,7 +42,7 @@ function classOf(element: SVGElement): string {
 }
 
 /** A group that has a `data-row`. Nothing is copied until it is asked for. Only a row of cells has a `label`. */
-export type SvgRow = { index: number; whole: () => ComponentChild[]; label?: () => ComponentChild };
+export type SvgRow = { index: number; whole: () => ComponentChild[]; text: () => string; label?: () => ComponentChild };
 
 /** `drawRow` replaces each row, from the top of the figure down. */
 export function svgElements(svg: string, drawRow: (row: SvgRow) => ComponentChild) {
@@ -55,7 +55,8 @@ export function svgElements(svg: string, drawRow: (row: SvgRow) => ComponentChil
     const index = node.getAttribute('data-row');
     if (index) {
       const label = node.querySelector('[data-part]') ? () => copy(node.firstElementChild!) : undefined;
-      return drawRow({ index: Number(index), whole, label });
+      const text = () => [...node.querySelectorAll('text')].map((each) => each.textContent).join(' ');
+      return drawRow({ index: Number(index), whole, text, label });
     }
     const attributes = [...node.attributes].filter(({ name }) => ATTRIBUTES.test(name));
     const copied = Object.fromEntries(attributes.map(({ name, value }) => [name, value]));

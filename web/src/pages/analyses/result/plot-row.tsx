@@ -45,6 +45,7 @@ export function PlotRow({ row, href, isCurrent, isFar, onClick, onFocusedCells }
       tabindex={-1}
       data-index={row.index}
       aria-current={isCurrent}
+      aria-label={label && row.text()}
       onClick={onClick}
       onFocus={label && (() => setWanted(true))}
     >
