@@ -8,7 +8,7 @@ import { awaitIdle, cpuMs, increase, roundTrips, type Work } from './costs.js';
 import { loadFullReview, type FullReview } from './full_review.js';
 import { commands } from './routes/commands.js';
 import { download } from './routes/download.js';
-import { operations, type Operation } from './routes/operations.js';
+import { limitOfRow, operations, type Operation } from './routes/operations.js';
 import { readsOf, type Read } from './routes/reads.js';
 import { addTransient } from './routes/transient.js';
 
@@ -67,7 +67,8 @@ class Meter {
   }
 
   /** A miss is sampled again, and the lowest sample is kept, because a cold cache and other work only add to one. */
-  async measure(name: string, { limitMs }: Operation, prepare: Prepare): Promise<void> {
+  async measure(name: string, operation: Operation, prepare: Prepare): Promise<void> {
+    const limitMs = limitOfRow(name, operation);
     let lowest: Cost | undefined;
     for (let count = 1; count <= MOST_SAMPLES; count++) {
       const cost = await this.#sample(prepare);
@@ -143,6 +144,8 @@ const lines = [...rows.values()].map(lineOf).sort((a, b) => b.usualMs - a.usualM
 const misses = lines.filter(({ reached }) => !reached);
 console.table(lines);
 for (const [name, reason] of unmeasured) console.log(`not measured: ${name}: ${reason}`);
-console.log(`routes: ${misses.length} of ${lines.length} calls miss a limit, after ${Math.round(process.uptime())} s`);
+console.log(
+  `routes: ${misses.length} of ${lines.length} calls miss a limit, and ${unmeasured.size} were not measured, after ${Math.round(process.uptime())} s`,
+);
 if (misses.length > 0) console.table(misses);
 writeFileSync(file, JSON.stringify({ rows: lines, unmeasured: Object.fromEntries(unmeasured) }, null, 1));

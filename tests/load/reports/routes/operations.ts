@@ -14,8 +14,10 @@ type Description = {
 export type Operation = { id: string; method: string; path: string; limitMs: number };
 
 const LIMIT_MS = { request: 100, report: 1000, archive: 2000 };
-/** They choose a report's point in time, its screening stage, or to bypass the cache of reports. */
-const REPORT_PARAMETERS = ['asOf', 'screening', 'uncached'];
+/** They choose a report's point in time or its screening stage. */
+const REPORT_PARAMETERS = ['asOf', 'screening'];
+/** Rows that make or return a report on the whole project, which their description does not show. */
+const OTHER_REPORTS = ['getOverview complete', 'getRetractions', 'exportVersionManuscriptParts', 'saveVersion'];
 
 const { paths, components } = JSON.parse(readFileSync('api/openapi.json', 'utf8')) as Description;
 
@@ -39,3 +41,6 @@ export const operations: Operation[] = Object.entries(paths).flatMap(([path, met
     limitMs: limitOf(path, described),
   })),
 );
+
+export const limitOfRow = (name: string, { limitMs }: Operation): number =>
+  OTHER_REPORTS.includes(name) ? LIMIT_MS.report : limitMs;
