@@ -22,12 +22,19 @@ void evd_finished_seals_note(struct evd_call *call) {
     (void)pthread_mutex_unlock(&seals->mutex);
 }
 
+void evd_finished_seals_forget(struct evd_finished_seals *seals) {
+    (void)pthread_mutex_lock(&seals->mutex);
+    seals->at_start = 0;
+    memset(seals->slots, 0, sizeof seals->slots);
+    (void)pthread_mutex_unlock(&seals->mutex);
+}
+
 evd_stamp evd_finished_seals_get(const struct evd_call *call) {
     struct evd_finished_seals *seals = &call->runtime->finished_seals;
     const struct evd_finished_seal *slot = slot_of(seals, call->ids.project);
     (void)pthread_mutex_lock(&seals->mutex);
     const evd_stamp noted = evd_uuid_equal(slot->project, call->ids.project) ? if_held(call, slot->stamp) : 0;
-    (void)pthread_mutex_unlock(&seals->mutex);
     const evd_stamp at_start = if_held(call, seals->at_start);
+    (void)pthread_mutex_unlock(&seals->mutex);
     return noted > at_start ? noted : at_start;
 }

@@ -23,6 +23,9 @@ struct evd_finished_seals {
 /** Notes the call's cut, whose wait has ended. */
 void evd_finished_seals_note(struct evd_call *call);
 
+/** When the clock was set back: commits may then get stamps below any earlier seal. */
+void evd_finished_seals_forget(struct evd_finished_seals *seals);
+
 /** The stamp up to which a snapshot of the call's project is final, if it is opened after this call; or 0. */
 evd_stamp evd_finished_seals_get(const struct evd_call *call);
 

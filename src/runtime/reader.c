@@ -197,18 +197,23 @@ static bool is_lent(const struct evd_reads *reads, size_t entry) {
     return false;
 }
 
+/* A scan that preceded the fetch may have found it, or a cache may have offered it. */
+static bool is_known(const struct evd_read_entry *entry) {
+    return entry->image.size_bytes > 0 || entry->record != NULL;
+}
+
 static void get_named(struct evd_call *call) {
     struct evd_reads *reads = call->reads;
     struct evd_key *keys = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_key, reads->count - reads->fetched);
     size_t count = 0;
     for (size_t at = reads->fetched; at < reads->count; at++)
-        if (reads->entries[at].image.size_bytes == 0) keys[count++] = reads->entries[at].key;
+        if (!is_known(&reads->entries[at])) keys[count++] = reads->entries[at].key;
     struct evd_image *images = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_image, count);
     struct evd_store_result result = evd_txn_get(reads->txn, keys, count, images);
     if (result.status != EVD_STORE_OK) evd_attempt_settle_store(call, result.status);
     for (size_t at = reads->fetched; at < reads->count; at++) {
         struct evd_read_entry *entry = &reads->entries[at];
-        if (entry->image.size_bytes > 0) continue; /* a scan that preceded the fetch found it */
+        if (is_known(entry)) continue;
         entry->image = *images++;
         if (!is_lent(reads, at)) entry->record = decode(call, entry->key.in, entry->image);
     }
@@ -309,12 +314,12 @@ struct evd_image evd_reader_image(const struct evd_call *call, evd_collection in
     return entry->image;
 }
 
-void evd_reader_offer(struct evd_call *call, evd_collection in, evd_uuid id, struct evd_image image) {
+void evd_reader_offer(struct evd_call *call, evd_collection in, struct evd_record *record) {
     struct evd_reads *reads = call->reads;
     const bool has_named = reads->fetched < reads->count;
-    assert(call->command->commit == EVD_COMMIT_READ && reads->admitted && image.size_bytes > 0);
-    const size_t at = add_entry(call, key_of(call, in, id));
-    if (at >= reads->fetched) reads->entries[at].image = image;
+    assert(call->command->commit == EVD_COMMIT_READ && reads->admitted);
+    const size_t at = add_entry(call, key_of(call, in, record->id));
+    if (at >= reads->fetched) reads->entries[at].record = record;
     if (!has_named) reads->fetched = reads->count;
 }
 
@@ -343,5 +348,5 @@ bool evd_reader_has(const struct evd_call *call, evd_collection in, evd_uuid id)
         if (evd_uuid_equal(reads->definitions[i].held->id, id)) return true;
     }
     const struct evd_read_entry *entry = evd_reads_find(reads, key_of(call, in, id));
-    return entry != NULL && entry->image.size_bytes > 0;
+    return entry != NULL && is_known(entry);
 }

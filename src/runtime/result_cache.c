@@ -269,25 +269,34 @@ const struct evd_memo *evd_result_cache_memo(struct evd_call *call, struct evd_a
 }
 
 /* Returns the result's size, or 0 after a miss. Copies it if that is `room_bytes`. */
-static size_t copy_current(struct evd_call *call, evd_uuid id, size_t room_bytes, char *ret_bytes) {
-    const uint64_t revision = evd_call_revision(call);
-    struct evd_cached_part *entry = revision == 0 ? NULL : entry_ref(call, id, revision);
+static size_t copy_result(struct evd_call *call, evd_uuid id, uint64_t revision, size_t room_bytes, char *ret_bytes) {
+    struct evd_cached_part *entry = entry_ref(call, id, revision);
     const size_t size_bytes = entry == NULL ? 0 : entry->size_bytes;
     if (size_bytes > 0 && size_bytes == room_bytes) memcpy(ret_bytes, entry->bytes, size_bytes);
     entry_unref(entry);
     return size_bytes;
 }
 
+static struct evd_text get_whole(struct evd_call *call, evd_uuid id, uint64_t revision, struct evd_arena *arena) {
+    const size_t size_bytes = copy_result(call, id, revision, 0, NULL);
+    char *bytes = size_bytes == 0 ? NULL : evd_arena_alloc(arena, size_bytes); /* may jump, so it holds no entry */
+    if (bytes == NULL || copy_result(call, id, revision, size_bytes, bytes) != size_bytes) return EVD_TEXT("");
+    return (struct evd_text){bytes, size_bytes};
+}
+
 struct evd_text evd_result_cache_get_current(struct evd_call *call, evd_uuid id, struct evd_arena *arena) {
     if (!evd_result_cache_serves(call)) return EVD_TEXT("");
-    const size_t size_bytes = copy_current(call, id, 0, NULL);
-    char *bytes = size_bytes == 0 ? NULL : evd_arena_alloc(arena, size_bytes); /* may jump, so it holds no entry */
-    if (bytes == NULL || copy_current(call, id, size_bytes, bytes) != size_bytes) {
-        call->runtime->results->misses++;
-        return EVD_TEXT("");
-    }
-    call->runtime->cache_hits++;
-    return (struct evd_text){bytes, size_bytes};
+    const uint64_t revision = evd_call_revision(call);
+    const struct evd_text result = revision == 0 ? EVD_TEXT("") : get_whole(call, id, revision, arena);
+    atomic_fetch_add(result.size_bytes == 0 ? &call->runtime->results->misses : &call->runtime->cache_hits, 1);
+    return result;
+}
+
+struct evd_text evd_result_cache_get_whole(struct evd_call *call, evd_uuid id, struct evd_arena *arena) {
+    struct evd_result_cache *cache = call->runtime->results;
+    const struct evd_text result = get_whole(call, id, 0, arena);
+    atomic_fetch_add(result.size_bytes == 0 ? &cache->part_misses : &cache->part_hits, 1);
+    return result;
 }
 
 struct evd_text evd_result_cache_get(struct evd_call *call, evd_uuid id, size_t offset_bytes, size_t most_bytes) {

@@ -271,6 +271,7 @@ static void record_set_back_locked(struct evd_runtime *runtime, int64_t deadline
     struct swap swap = {
         .write = write_set_back, .runtime = runtime, .stamp = evd_as_of_time(now_ms), .deadline_ms = deadline_ms};
     if (!store(&swap)) return;
+    evd_finished_seals_forget(&runtime->finished_seals);
     runtime->set_back.to_ms = now_ms;
     runtime->set_back.watermark = watermark;
 }

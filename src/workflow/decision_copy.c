@@ -2,6 +2,7 @@
 
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/records/deep_copy.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/copy.h"
 #include "evidenced/runtime/result_cache.h"
@@ -12,7 +13,7 @@ enum { PREFETCHED_VOTES = 8, EXPECTED_DECISIONS = 16384 };
 struct evd_decision_copy {
     struct evd_call *call;
     evd_uuid id, profile;
-    const struct evd_uuid_map *kept; /* struct evd_image by id; NULL after a miss */
+    const struct evd_uuid_map *kept; /* struct evd_decision by id; NULL after a miss */
     struct evd_cached_part *part;    /* NULL unless the copy is being made */
     struct evd_uuid_map *made;
 };
@@ -32,19 +33,15 @@ struct evd_decision_copy *evd_decision_copy_new(struct evd_call *call, evd_uuid 
 }
 
 static void want(struct evd_decision_copy *copy, evd_uuid id, const struct evd_decision **slot) {
-    const struct evd_image *image = copy->kept == NULL ? NULL : evd_uuid_map_get(copy->kept, id);
-    if (image != NULL) evd_reader_offer(copy->call, EVD_IN_DECISION, id, *image);
+    struct evd_decision *kept = copy->kept == NULL ? NULL : evd_uuid_map_get(copy->kept, id);
+    if (kept != NULL) evd_reader_offer(copy->call, EVD_IN_DECISION, &kept->base);
     EVD_WANT(copy->call, DECISION, id, slot);
 }
 
 /* A copy that is cut short is still of use. */
 static void keep(struct evd_decision_copy *copy, const struct evd_decision *decision) {
-    if (copy->part == NULL || !evd_cached_part_may_grow(copy->part) ||
-        !evd_reader_has(copy->call, EVD_IN_DECISION, decision->base.id))
-        return;
-    struct evd_image image = evd_reader_image(copy->call, EVD_IN_DECISION, decision->base.id);
-    image.bson = evd_arena_copy(copy->made->arena, image.bson, image.size_bytes);
-    evd_uuid_map_put(copy->made, decision->base.id, evd_arena_copy(copy->made->arena, &image, sizeof image));
+    if (copy->part == NULL || !evd_cached_part_may_grow(copy->part)) return;
+    evd_uuid_map_put(copy->made, decision->base.id, evd_deep_copy(&evd_type_decision, decision, copy->made->arena));
 }
 
 void evd_decision_copy_prefetch(struct evd_decision_copy *copy, const struct evd_study *const *studies, size_t count) {

@@ -11,15 +11,13 @@
 
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/references/retraction.h"
-#include "evidenced/records/bson.h"
+#include "evidenced/records/deep_copy.h"
 #include "evidenced/records/digest.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/runtime/seal.h"
 #include "evidenced/workflow/change_feed.h"
-
-#include <assert.h>
 
 /* A copy is made again once an eighth of its records, and a few, have changed. */
 enum { CHANGED_DIVISOR = 8, FEW_CHANGES = 4, MOST_CHANGED_BYTES = 16 * EVD_MIB };
@@ -29,7 +27,7 @@ struct item {
     struct item *next;
     evd_uuid group, id;
     int64_t added_at, place;
-    struct evd_image image;
+    const void *record; /* reduced; all walks share it */
 };
 
 struct copy {
@@ -124,15 +122,10 @@ static int compare_pointers(const void *a, const void *b) {
     return compare_items(*(const struct item *const *)a, *(const struct item *const *)b);
 }
 
-/* Replaces *record by its reduced form. */
-static struct item *item_new(const struct evd_copy_walk *walk, const void **record, struct evd_arena *arena) {
-    struct evd_arena *scratch = evd_call_arena(walk->call);
+static struct item *item_new(const struct evd_copy_walk *walk, const void *record, struct evd_arena *arena) {
     struct item *item = EVD_NEW(arena, struct item);
-    *record = walk->kind->reduce(*record, scratch, item);
-    const struct evd_arena_mark mark = evd_arena_mark(scratch);
-    item->image = evd_bson_encode(walk->kind->type, *record, scratch);
-    item->image.bson = evd_arena_copy(arena, item->image.bson, item->image.size_bytes);
-    evd_arena_rewind(scratch, mark);
+    const void *reduced = walk->kind->reduce(record, evd_call_arena(walk->call), item);
+    item->record = evd_deep_copy(walk->kind->type, reduced, arena);
     return item;
 }
 
@@ -173,14 +166,14 @@ static bool read_changes(struct evd_copy_walk *walk, const struct copy *copy) {
     struct evd_batch batch = evd_batch_after(walk->kind->changes, copy->final);
     walk->changed = EVD_NEW_ARRAY(walk->arena, const struct item *, most);
     evd_uuid_map_init(&walk->changed_by_id, walk->arena, most);
-    while (evd_batch_next(walk->call, &batch)) {
-        if (walk->changed_count + batch.count > most || walk->arena->held_bytes - held_bytes > MOST_CHANGED_BYTES) {
+    for (size_t read = 0; evd_batch_next(walk->call, &batch);) {
+        read += batch.count; /* other groups' records too, because each walk would read them again */
+        if (read > most || walk->arena->held_bytes - held_bytes > MOST_CHANGED_BYTES) {
             evd_reader_scope_end(walk->call, &batch.scope);
             return false;
         }
         for (size_t i = 0; i < batch.count; i++) {
-            const void *record = batch.records[i];
-            struct item *item = item_new(walk, &record, walk->arena);
+            struct item *item = item_new(walk, batch.records[i], walk->arena);
             if (!evd_uuid_is_nil(walk->group) && !evd_uuid_equal(item->group, walk->group)) continue;
             walk->changed[walk->changed_count++] = item;
             evd_uuid_map_put(&walk->changed_by_id, item->id, item);
@@ -248,7 +241,8 @@ static struct evd_records add_to_copy(struct evd_copy_walk *walk, struct evd_rec
         const struct evd_record *record = records[i];
         if (record->stamp > walk->made->final)
             *EVD_LIST_APPEND(evd_cached_part_arena(walk->part), walk->made->later) = record->id;
-        *walk->end = item_new(walk, &records[i], evd_cached_part_arena(walk->part));
+        *walk->end = item_new(walk, record, evd_cached_part_arena(walk->part));
+        records[i] = (*walk->end)->record;
         walk->end = &(*walk->end)->next;
     }
     walk->made->count += batch.count;
@@ -291,13 +285,8 @@ static bool next_from_copy(struct evd_copy_walk *walk, struct evd_records *ret_b
     walk->scope = evd_reader_scope_inherit(walk->call);
     const void **records = EVD_NEW_ARRAY(arena, const void *, EVD_BATCH_RECORDS);
     size_t count = 0;
-    for (; item != NULL; item = count < EVD_BATCH_RECORDS ? take_item(walk) : NULL) {
-        void *record = evd_arena_alloc(arena, walk->kind->type->size_bytes);
-        const enum evd_decoded decoded =
-            evd_bson_decode(walk->kind->type, item->image.bson, item->image.size_bytes, arena, record);
-        assert(decoded != EVD_DECODED_CORRUPT);
-        records[count++] = record;
-    }
+    for (; item != NULL; item = count < EVD_BATCH_RECORDS ? take_item(walk) : NULL)
+        records[count++] = item->record;
     *ret_batch = (struct evd_records){records, count};
     return true;
 }

@@ -1,145 +1,145 @@
 // Cached reports equal uncached ones after random changes of every kind. On MongoDB, two daemons make and read them.
 // SEED chooses another run, and CACHE_ROUNDS a longer one.
-import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { until } from "./locks/cluster.js";
-import type { Caller } from "./support/caller.js";
-import { ChangingReview } from "./support/changing_review.js";
-import { Daemon } from "./support/daemon.js";
-import { generator } from "./support/random.js";
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { until } from './locks/cluster.js';
+import type { Caller } from './support/caller.js';
+import { ChangingReview } from './support/changing_review.js';
+import { Daemon } from './support/daemon.js';
+import { generator } from './support/random.js';
 
-const SEED = Number(process.env["SEED"] ?? 1);
-const ROUNDS = Number(process.env["CACHE_ROUNDS"] ?? 1);
-const MANUSCRIPT = "exports/manuscript.json";
+const SEED = Number(process.env['SEED'] ?? 1);
+const ROUNDS = Number(process.env['CACHE_ROUNDS'] ?? 1);
+const MANUSCRIPT = 'exports/manuscript.json';
 
 const daemons: Daemon[] = [];
 
 async function metric(name: string, of = daemons): Promise<number> {
-    const pages = await Promise.all(of.map(async ({ admin }) => (await fetch(`${admin}/metrics`)).text()));
-    return pages.reduce((sum, page) => sum + Number(new RegExp(`^evidenced_${name} (.+)$`, "m").exec(page)![1]), 0);
+  const pages = await Promise.all(of.map(async ({ admin }) => (await fetch(`${admin}/metrics`)).text()));
+  return pages.reduce((sum, page) => sum + Number(new RegExp(`^evidenced_${name} (.+)$`, 'm').exec(page)![1]), 0);
 }
 
 before(async () => {
-    daemons.push(await Daemon.start());
-    if (daemons[0]!.store === "embedded") return;
-    daemons.push(await daemons[0]!.beside());
-    await until("the second daemon", () => metric("may_write", daemons.slice(1)));
+  daemons.push(await Daemon.start());
+  if (daemons[0]!.store === 'embedded') return;
+  daemons.push(await daemons[0]!.beside());
+  await until('the second daemon', () => metric('may_write', daemons.slice(1)));
 });
 after(async () => {
-    for (const daemon of daemons.reverse()) await daemon.done();
+  for (const daemon of daemons.reverse()) await daemon.done();
 });
 
 /** Without the time at which the checks or the flow were made. */
 async function read({ review }: ChangingReview, reader: Caller, daemon: Daemon, report: string): Promise<string> {
-    reader.moveTo(daemon);
-    const { status, text } = await reader.get(`${review.path}/${report}`);
-    assert.equal(status, 200, `${report}: ${text}`);
-    return /^(checks|prisma(\?uncached.*)?$)/.test(report) ? text.replace(/"asOf":"[^"]*"/, "") : text;
+  reader.moveTo(daemon);
+  const { status, text } = await reader.get(`${review.path}/${report}`);
+  assert.equal(status, 200, `${report}: ${text}`);
+  return /^(checks|prisma(\?uncached.*)?$)/.test(report) ? text.replace(/"asOf":"[^"]*"/, '') : text;
 }
 
 const agreementsOf = ({ review, screening }: ChangingReview) => [
-    `profiles/${screening.profile}/agreement`,
-    `forms/${review.form}/agreement`,
+  `profiles/${screening.profile}/agreement`,
+  `forms/${review.form}/agreement`,
 ];
 
-const uncached = (report: string) => `${report}${report.includes("?") ? "&" : "?"}uncached=true`;
+const uncached = (report: string) => `${report}${report.includes('?') ? '&' : '?'}uncached=true`;
 
 /** Compares again if a background job changed the report meanwhile. */
 async function compare(made: ChangingReview, reader: Caller, report: string, after: string): Promise<void> {
-    const expected = await read(made, reader, daemons[0]!, uncached(report));
-    for (const daemon of daemons) {
-        const served = await read(made, reader, daemon, report);
-        if (served !== expected && expected !== (await read(made, reader, daemon, uncached(report))))
-            return compare(made, reader, report, after);
-        let at = 0;
-        while (at < served.length && served[at] === expected[at]) at++;
-        const near = (text: string) => text.slice(Math.max(at - 200, 0), at + 200);
-        assert.equal(near(served), near(expected), `${report} after ${after}, seed ${SEED}`);
-    }
+  const expected = await read(made, reader, daemons[0]!, uncached(report));
+  for (const daemon of daemons) {
+    const served = await read(made, reader, daemon, report);
+    if (served !== expected && expected !== (await read(made, reader, daemon, uncached(report))))
+      return compare(made, reader, report, after);
+    let at = 0;
+    while (at < served.length && served[at] === expected[at]) at++;
+    const near = (text: string) => text.slice(Math.max(at - 200, 0), at + 200);
+    assert.equal(near(served), near(expected), `${report} after ${after}, seed ${SEED}`);
+  }
 }
 
-test("every cached report equals an uncached one after each change", async () => {
-    const random = generator(SEED);
-    const made = await ChangingReview.of(daemons[0]!, random);
-    await made.addSyntheses();
-    const { review, pair } = made;
-    const ofTeam = ["prisma", "summary-of-findings", "retractions", "overview?complete=true", ...agreementsOf(made)];
-    const cuts: string[] = [];
+test('every cached report equals an uncached one after each change', async () => {
+  const random = generator(SEED);
+  const made = await ChangingReview.of(daemons[0]!, random);
+  await made.addSyntheses();
+  const { review, pair } = made;
+  const ofTeam = ['prisma', 'summary-of-findings', 'retractions', 'overview?complete=true', ...agreementsOf(made)];
+  const cuts: string[] = [];
 
-    async function compareAll(after: string): Promise<void> {
-        const plot = `analyses/${made.analysis}/result`;
-        const results = made.syntheses.map((id) => `syntheses/${id}/result`);
-        for (const report of ["checks", MANUSCRIPT, plot, ...ofTeam, ...results])
-            await compare(made, review.admin, report, after);
-        if (made.run) await compare(made, review.admin, `model-runs/${made.run}`, after);
-        if (made.version) await compare(made, review.admin, `versions/${made.version}/changes`, after);
-        cuts.push((await review.admin.get(`${review.path}/${plot}`)).headers.get("as-of")!);
-        const asOf = cuts[random(cuts.length)]!;
-        const others = [
-            "results-not-pooled",
-            "analysis-proposals",
-            `${plot}?asOf=${asOf}`,
-            `${MANUSCRIPT}?asOf=${asOf}`,
-            `prisma?asOf=${asOf}`,
-        ];
-        await compare(made, review.admin, others[random(others.length)]!, after);
-        for (const report of [random(2) === 0 ? "checks" : MANUSCRIPT, results[random(results.length)]!, ...ofTeam])
-            await compare(made, pair[0], report, `${after}, for a blinded reviewer`);
-        for (const person of [review.admin, ...pair]) person.moveTo(daemons[random(daemons.length)]!);
-    }
+  async function compareAll(after: string): Promise<void> {
+    const plot = `analyses/${made.analysis}/result`;
+    const results = made.syntheses.map((id) => `syntheses/${id}/result`);
+    for (const report of ['checks', MANUSCRIPT, plot, ...ofTeam, ...results])
+      await compare(made, review.admin, report, after);
+    if (made.run) await compare(made, review.admin, `model-runs/${made.run}`, after);
+    if (made.version) await compare(made, review.admin, `versions/${made.version}/changes`, after);
+    cuts.push((await review.admin.get(`${review.path}/${plot}`)).headers.get('as-of')!);
+    const asOf = cuts[random(cuts.length)]!;
+    const others = [
+      'results-not-pooled',
+      'analysis-proposals',
+      `${plot}?asOf=${asOf}`,
+      `${MANUSCRIPT}?asOf=${asOf}`,
+      `prisma?asOf=${asOf}`,
+    ];
+    await compare(made, review.admin, others[random(others.length)]!, after);
+    for (const report of [random(2) === 0 ? 'checks' : MANUSCRIPT, results[random(results.length)]!, ...ofTeam])
+      await compare(made, pair[0], report, `${after}, for a blinded reviewer`);
+    for (const person of [review.admin, ...pair]) person.moveTo(daemons[random(daemons.length)]!);
+  }
 
-    await compareAll("the start");
-    for (let round = 0; round < ROUNDS; round++) {
-        const left = Object.entries(made.changes);
-        while (left.length > 0) {
-            const [name, change] = left.splice(random(left.length), 1)[0]!;
-            await made.restock();
-            await change(() => compareAll(`a part of ${name}`));
-            await compareAll(name);
-        }
+  await compareAll('the start');
+  for (let round = 0; round < ROUNDS; round++) {
+    const left = Object.entries(made.changes);
+    while (left.length > 0) {
+      const [name, change] = left.splice(random(left.length), 1)[0]!;
+      await made.restock();
+      await change(() => compareAll(`a part of ${name}`));
+      await compareAll(name);
     }
-    assert.ok((await metric("report_part_hits_total")) > (await metric("report_part_misses_total")));
+  }
+  assert.ok((await metric('report_part_hits_total')) > (await metric('report_part_misses_total')));
 });
 
-test("a report computes only the parts that a change touched", async () => {
-    const made = await ChangingReview.of(daemons[0]!, generator(SEED));
-    const none = async () => {};
+test('a report computes only the parts that a change touched', async () => {
+  const made = await ChangingReview.of(daemons[0]!, generator(SEED));
+  const none = async () => {};
 
-    async function lookups(report: string) {
-        const names = ["report_cache_hits_total", "report_part_hits_total", "report_part_misses_total"];
-        const earlier = await Promise.all(names.map((name) => metric(name)));
-        await read(made, made.review.admin, daemons[0]!, report);
-        const [results, hits, misses] = await Promise.all(
-            names.map(async (name, at) => (await metric(name)) - earlier[at]!),
-        );
-        return { results, hits, misses };
-    }
+  async function lookups(report: string) {
+    const names = ['report_cache_hits_total', 'report_part_hits_total', 'report_part_misses_total'];
+    const earlier = await Promise.all(names.map((name) => metric(name)));
+    await read(made, made.review.admin, daemons[0]!, report);
+    const [results, hits, misses] = await Promise.all(
+      names.map(async (name, at) => (await metric(name)) - earlier[at]!),
+    );
+    return { results, hits, misses };
+  }
 
-    const COPIES = 3; // of the studies, their citations and their votes
-    const SUMMARIES = 4; // of each trial: for the analyses, the results not pooled, the checks and the characteristics
-    const ANALYSES = 1;
-    const RATINGS = 2; // the checks make the summary of findings, and the manuscript finds it
-    const parts = COPIES + 4 * SUMMARIES + ANALYSES + RATINGS;
-    assert.deepEqual(await lookups(uncached(MANUSCRIPT)), { results: 0, hits: 0, misses: 0 });
-    await lookups(MANUSCRIPT);
-    await made.changes["vote"]!(none);
-    assert.deepEqual(await lookups(MANUSCRIPT), { results: 0, hits: parts, misses: 0 });
-    await made.changes["correction"]!(none);
-    // Reconciled gold is also compared with its candidates.
-    assert.deepEqual(await lookups(MANUSCRIPT), {
-        results: 0,
-        hits: parts - SUMMARIES - ANALYSES - 1,
-        misses: SUMMARIES + ANALYSES + 1 + 1,
-    });
-    assert.ok((await metric("report_cache_bytes")) > 0);
+  const COPIES = 3; // of the studies, their citations and their votes
+  const SUMMARIES = 4; // of each trial: for the analyses, the results not pooled, the checks and the characteristics
+  const ANALYSES = 1;
+  const RATINGS = 2; // the checks make the summary of findings, and the manuscript finds it
+  const parts = COPIES + 4 * SUMMARIES + ANALYSES + RATINGS;
+  assert.deepEqual(await lookups(uncached(MANUSCRIPT)), { results: 0, hits: 0, misses: 0 });
+  await lookups(MANUSCRIPT);
+  await made.changes['vote']!(none);
+  assert.deepEqual(await lookups(MANUSCRIPT), { results: 0, hits: parts, misses: 0 });
+  await made.changes['correction']!(none);
+  // Reconciled gold is also compared with its candidates.
+  assert.deepEqual(await lookups(MANUSCRIPT), {
+    results: 0,
+    hits: parts - SUMMARIES - ANALYSES - 1,
+    misses: SUMMARIES + ANALYSES + 1 + 1,
+  });
+  assert.ok((await metric('report_cache_bytes')) > 0);
 
-    await made.addSyntheses();
-    const reports = [MANUSCRIPT, "prisma", "overview?complete=true", ...agreementsOf(made)];
-    for (const report of reports) await lookups(report);
-    for (const report of reports) {
-        await made.changes["vote"]!(none);
-        const { results, hits, misses } = await lookups(report);
-        assert.deepEqual({ results, misses }, { results: 0, misses: 0 }, report);
-        assert.ok(hits! > 0, report);
-    }
+  await made.addSyntheses();
+  const reports = [MANUSCRIPT, 'prisma', 'overview?complete=true', ...agreementsOf(made)];
+  for (const report of reports) await lookups(report);
+  for (const report of reports) {
+    await made.changes['vote']!(none);
+    const { results, hits, misses } = await lookups(report);
+    assert.deepEqual({ results, misses }, { results: 0, misses: 0 }, report);
+    assert.ok(hits! > 0, report);
+  }
 });

@@ -10,8 +10,8 @@ enum { EVD_LOAD_ABANDONED_MS = 60 * 60 * 1000 };
 /** The stored bytes of a record that was read in the current scope. Borrowed from the attempt. */
 struct evd_image evd_reader_image(const struct evd_call *call, evd_collection in, evd_uuid id);
 
-/** EVD_WANT then finds this append-only record without a store call. Borrows the image until the scope ends. */
-void evd_reader_offer(struct evd_call *call, evd_collection in, evd_uuid id, struct evd_image image);
+/** EVD_WANT then finds this append-only record without a store call. Borrows it until the scope ends. */
+void evd_reader_offer(struct evd_call *call, evd_collection in, struct evd_record *record);
 
 /** Inserts a record that was found absent in this attempt. Borrows the image. Its references are left to `verify`. */
 void evd_writes_copy(struct evd_call *call, evd_collection in, evd_uuid id, struct evd_image image);

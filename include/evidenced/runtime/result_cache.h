@@ -16,6 +16,9 @@ void evd_result_cache_put(struct evd_call *call, evd_uuid id, struct evd_text re
 /** Up to `most_bytes` from the offset on, in the attempt's arena. Empty after a miss, and at or beyond the end. */
 struct evd_text evd_result_cache_get(struct evd_call *call, evd_uuid id, size_t offset_bytes, size_t most_bytes);
 
+/** All of it, copied to `arena`. Empty after a miss. The metrics count it as a part. */
+struct evd_text evd_result_cache_get_whole(struct evd_call *call, evd_uuid id, struct evd_arena *arena);
+
 /* Results of a whole project. */
 
 /**

@@ -301,8 +301,7 @@ static void overview_read(struct evd_call *call) {
     state->view = evd_overview_of(&facts, evd_call_arena(call));
     if (needs_findings(&state->view)) {
         facts.findings = evd_open_findings_cached(call, head);
-        if (!facts.findings.is_known && may_walk(call))
-            state->outcome = evd_open_findings_read(call, head, &facts.findings);
+        if (!facts.findings.is_known && may_walk(call)) state->outcome = evd_open_findings_read(call, &facts.findings);
         state->view = evd_overview_of(&facts, evd_call_arena(call));
     }
     recount_shared_work(call, &state->view, &facts);

@@ -4,6 +4,7 @@
 #include "../../support/test.h"
 #include "elements.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/records/deep_copy.h"
 #include "fixture.h"
 #include "specimen.h"
 
@@ -53,6 +54,25 @@ static void assert_round_trip(const struct evd_type *type, uint64_t seed, unsign
     ck_assert_msg(differs == NULL, "%s.%s, seed %llu", type->name, differs, (unsigned long long)seed);
     assert_same_bytes(type->name, encoded(type, back), bson);
 }
+
+START_TEST(a_deep_copy_of_any_record_outlives_its_source) {
+    struct specimen_types types = specimen_stored_types();
+    for (size_t i = 0; i < types.count; i++) {
+        struct specimen_maker maker = maker_of(i + 1, 20);
+        const struct evd_text bson = encoded(types.items[i], filled(&maker, types.items[i]));
+        char *source = evd_arena_copy(&arena, bson.bytes, bson.size_bytes);
+        struct evd_arena other;
+        evd_arena_init(&other, SPECIMEN_ARENA_BYTES);
+        void *record = evd_arena_alloc(&other, types.items[i]->size_bytes);
+        ck_assert(evd_bson_decode(types.items[i], (const uint8_t *)source, bson.size_bytes, &other, record) ==
+                  EVD_DECODED);
+        const void *copy = evd_deep_copy(types.items[i], record, &arena);
+        memset(source, 0, bson.size_bytes);
+        evd_arena_done(&other);
+        assert_same_bytes(types.items[i]->name, encoded(types.items[i], copy), bson);
+    }
+}
+END_TEST
 
 START_TEST(every_member_of_every_record_comes_back) {
     struct specimen_types types = specimen_stored_types();
@@ -409,8 +429,8 @@ START_TEST(a_newer_name_has_no_value_and_shows_its_text) {
 }
 END_TEST
 
-EVD_TEST_MAIN("records: what the BSON codec keeps", every_member_of_every_record_comes_back,
-              a_member_that_is_lost_is_noticed, the_stored_form_is_this_one,
+EVD_TEST_MAIN("records: what the BSON codec keeps", a_deep_copy_of_any_record_outlives_its_source,
+              every_member_of_every_record_comes_back, a_member_that_is_lost_is_noticed, the_stored_form_is_this_one,
               what_is_written_is_well_formed_for_everybody, absent_members_read_as_zero,
               a_member_an_older_version_did_not_write_is_zero_and_the_others_stay, numbers_of_32_bits_are_numbers,
               what_a_newer_version_wrote_is_kept_byte_for_byte_at_every_level,

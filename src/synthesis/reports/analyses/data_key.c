@@ -50,19 +50,14 @@ evd_uuid evd_report_analysis_key(struct evd_call *call, const struct evd_report 
                              evd_uuid_part(&data));
 }
 
-/* Values. The call's arena holds their parts, because the attempt's is rewound. */
+/* Values. */
 
 struct evd_text evd_cached_bytes_get(struct evd_call *call, evd_uuid key, struct evd_arena *arena) {
-    const struct evd_text *bytes = evd_uuid_is_nil(key) ? NULL : evd_cached_part_borrow(call, key, call->arena);
-    return bytes == NULL ? EVD_TEXT("") : evd_text_copy(arena, *bytes);
+    return evd_uuid_is_nil(key) ? EVD_TEXT("") : evd_result_cache_get_whole(call, key, arena);
 }
 
 void evd_cached_bytes_put(struct evd_call *call, evd_uuid key, struct evd_text bytes) {
-    if (evd_uuid_is_nil(key) || bytes.size_bytes > EVD_LIMIT_RESULT_CACHE_BYTES) return;
-    struct evd_cached_part *part = evd_cached_part_new(call, call->arena);
-    struct evd_arena *arena = evd_cached_part_arena(part);
-    const struct evd_text copy = evd_text_copy(arena, bytes);
-    evd_cached_part_share(call, key, part, evd_arena_copy(arena, &copy, sizeof copy));
+    if (!evd_uuid_is_nil(key)) evd_result_cache_put(call, key, bytes);
 }
 
 /* A computed view may exceed a bound that the decoder enforces. It is then computed each time. */

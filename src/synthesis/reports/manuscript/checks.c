@@ -1,6 +1,16 @@
 /* The checks before publishing. They are an export, so that they see the project exactly as its files do. */
+#include "synthesis/reports/reader/checks.h"
+#include "evidenced/workflow/flow_profiles.h"
 #include "synthesis/reports/manuscript/manuscript.h"
 #include "synthesis/reports/reader/export_read.h"
+
+/* The Checks page also asks for the Overview, whose findings are the same unless the request changes the rules. */
+static bool has_overview_rules(struct evd_call *call, const struct evd_report *report) {
+    return evd_export_shows_revision(call) && report->former_workflow == NULL &&
+           evd_call_argument(call, &evd_parameter_screening).count == 0 &&
+           evd_call_argument(call, &evd_parameter_eligibility).count == 0 &&
+           evd_call_argument(call, &evd_parameter_previous).count == 0;
+}
 
 static void checks_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct evd_whole_file *file = EVD_CALL_STATE(call, evd_whole_file);
@@ -11,6 +21,7 @@ static void checks_read(struct evd_call *call, const struct evd_export_stream *s
         file->outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});
     if (file->outcome.code != EVD_OK) return;
     const struct evd_review_checks view = evd_report_findings(call, report);
+    if (has_overview_rules(call, report)) (void)evd_open_findings_keep(call, report, view);
     file->type = &evd_type_review_checks;
     file->view = evd_arena_copy(evd_call_arena(call), &view, sizeof view);
 }

@@ -4,6 +4,7 @@
 
 #include "evidenced/domain/references/unsearched.h"
 #include "evidenced/synthesis/domain/checks/studies.h"
+#include "evidenced/synthesis/reports/reader/open_findings.h"
 #include "evidenced/workflow/readings.h"
 #include "synthesis/reports/reader/parts.h"
 
@@ -20,6 +21,13 @@ struct evd_report_checks {
     size_t request_count;
     struct evd_uuid_map copied; /* has a value for each session with a kept conflict copy */
 };
+
+/**
+ * The open ones among the findings of a report, which it also caches for the Overview. So the report must be that of
+ * evd_open_findings_read: of the call's revision, and with the project's own flow. Fetches.
+ */
+struct evd_open_findings evd_open_findings_keep(struct evd_call *call, const struct evd_report *report,
+                                                struct evd_review_checks checks);
 
 /* The checks of one form. */
 struct evd_gold_checks {
@@ -38,9 +46,11 @@ struct evd_gold_checks *evd_gold_checks_new(struct evd_call *call, const struct 
 void evd_gold_checks_begin_batch(struct evd_call *call, struct evd_gold_checks *checks,
                                  const struct evd_gold_batch *batch);
 
-/** The work on a study of that batch, as far as the caller may see it. It needs a reader scope of its own. */
+/** The work on a study of that batch, as far as the caller may see it. It needs a reader scope of its own. `disputes`
+ * may be NULL. */
 void evd_gold_checks_add_work(struct evd_call *call, const struct evd_gold_checks *checks,
-                              const struct evd_gold_batch *batch, size_t at);
+                              const struct evd_gold_batch *batch, size_t at,
+                              const struct evd_dispute_summary *disputes);
 
 /** After the last batch: the quoted files, against those that the studies have now or had. */
 void evd_gold_checks_add_files(struct evd_call *call, const struct evd_gold_checks *checks);

@@ -21,6 +21,7 @@ enum { PREFETCHED_PUBLICATIONS = 8, PREFETCHED_INPUTS = 3 };
 
 struct reading {
     struct evd_call *call;
+    const struct evd_summarisers *summarisers;
     const struct evd_report_form *form;
     struct evd_gold_cut cut;
     bool skips_tables, reads_all_answers;
@@ -230,8 +231,9 @@ static void apply_standing(const struct reading *reading, size_t at, const struc
     study->has_lost_reviewer = standing->has_lost_reviewer;
     study->queried = standing->queried;
     study->differing = standing->differing;
-    /* Marks are in no cached summary. */
-    reading->needs_answers[at] |= study->queried.count + study->differing.count > 0;
+    if (study->queried.count + study->differing.count == 0 || reading->skips_tables) return; /* it gets no marks */
+    reading->needs_answers[at] |=
+        evd_dispute_summary_find(reading->call, reading->summarisers, study, &reading->summaries[at]);
 }
 
 static void read_standings(const struct reading *reading) {
@@ -264,6 +266,7 @@ static struct evd_gold_batch read_batch(struct evd_call *call, const struct evd_
     struct evd_arena *arena = evd_call_arena(call);
     struct reading reading = {
         .call = call,
+        .summarisers = summarisers,
         .form = summarisers->form,
         .cut = {.definition = summarisers->form->results.definition,
                 .stamp = report->request.stamp,

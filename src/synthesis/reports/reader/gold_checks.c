@@ -66,6 +66,7 @@ struct evd_gold_checks *evd_gold_checks_new(struct evd_call *call, const struct 
         checks->comparison = evd_comparison_read(call, head);
         checks->head_digest = evd_form_digest(head, checks->comparison.history, arena);
     }
+    summarisers->checks = &checks->results;
     /* Only the studies of an analysed form have their arms' former names. */
     const evd_uuid name = evd_made_id("checks", form->id, form->id, evd_report_analyses_need(report, form));
     evd_summarisers_add(
@@ -219,12 +220,16 @@ static const struct evd_recorded_cases *cache_contradictions(struct evd_call *ca
 
 /* Against the latest gold, which a publication since the cut may have replaced. */
 void evd_gold_checks_add_work(struct evd_call *call, const struct evd_gold_checks *checks,
-                              const struct evd_gold_batch *batch, size_t at) {
+                              const struct evd_gold_batch *batch, size_t at,
+                              const struct evd_dispute_summary *disputes) {
     const struct evd_result_study *exported = &batch->studies[at];
     const struct evd_study *study = exported->study;
     if (study == NULL) return;
-    evd_check_disputes(&checks->results, exported);
     struct evd_report_checks *reading = checks->reading;
+    if (disputes != NULL)
+        evd_checklist_add_recorded(reading->checks.checklist, &disputes->cases);
+    else
+        evd_check_disputes(&checks->results, exported);
     const struct evd_report_gold *known = evd_uuid_map_get(&checks->form->gold, study->base.id);
     const struct evd_gold_snapshot *gold;
     assert(known != NULL);

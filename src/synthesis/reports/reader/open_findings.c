@@ -21,19 +21,8 @@ struct evd_open_findings evd_open_findings_cached(struct evd_call *call, const s
                                       .count = packed.size_bytes / sizeof(struct evd_open_finding) - 1};
 }
 
-struct evd_outcome evd_open_findings_read(struct evd_call *call, const struct evd_analysis_head *analyses,
-                                          struct evd_open_findings *ret_findings) {
-    /* An attempt reads one snapshot, which is already consistent, so the report needs no sealed stamp. */
-    const struct evd_report_request request = {.parts = EVD_REPORT_RESULTS | EVD_REPORT_ANALYSES | EVD_REPORT_CHECKS,
-                                               .stamp = INT64_MAX - 1,
-                                               .flow_time = {.studies = UINT64_MAX, .searches = UINT64_MAX},
-                                               .arena = &call->parts.arenas[1]};
-    struct evd_report *report = NULL;
-    struct evd_outcome outcome = evd_report_read(call, request, &report);
-    for (size_t i = 0; outcome.code == EVD_OK && i < report->form_count; i++)
-        outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});
-    if (outcome.code != EVD_OK) return outcome;
-    const struct evd_review_checks checks = evd_report_findings(call, report);
+struct evd_open_findings evd_open_findings_keep(struct evd_call *call, const struct evd_report *report,
+                                                struct evd_review_checks checks) {
     struct evd_open_finding *items =
         EVD_NEW_ARRAY(evd_call_arena(call), struct evd_open_finding, checks.findings.count + 1);
     const struct evd_checklist *checklist = report->checks->checks.checklist;
@@ -46,8 +35,25 @@ struct evd_outcome evd_open_findings_read(struct evd_call *call, const struct ev
             items[count++] = (struct evd_open_finding){
                 .kind = (enum evd_checklist_kind)kind, .form = finding->form, .waits_for = finding->waits_for};
         }
+    const struct evd_analysis_head *analyses;
+    EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
+    evd_reader_fetch(call);
     evd_result_cache_put_current(call, cache_id(call, analyses),
                                  (struct evd_text){(const char *)items, (count + 1) * sizeof *items});
-    *ret_findings = (struct evd_open_findings){.is_known = true, .items = items, .count = count};
+    return (struct evd_open_findings){.is_known = true, .items = items, .count = count};
+}
+
+struct evd_outcome evd_open_findings_read(struct evd_call *call, struct evd_open_findings *ret_findings) {
+    /* An attempt reads one snapshot, which is already consistent, so the report needs no sealed stamp. */
+    const struct evd_report_request request = {.parts = EVD_REPORT_RESULTS | EVD_REPORT_ANALYSES | EVD_REPORT_CHECKS,
+                                               .stamp = INT64_MAX - 1,
+                                               .flow_time = {.studies = UINT64_MAX, .searches = UINT64_MAX},
+                                               .arena = &call->parts.arenas[1]};
+    struct evd_report *report = NULL;
+    struct evd_outcome outcome = evd_report_read(call, request, &report);
+    for (size_t i = 0; outcome.code == EVD_OK && i < report->form_count; i++)
+        outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});
+    if (outcome.code != EVD_OK) return outcome;
+    *ret_findings = evd_open_findings_keep(call, report, evd_report_findings(call, report));
     return evd_ok();
 }

@@ -13,8 +13,8 @@ struct evd_run_results evd_report_runs_read(struct evd_call *call, const struct 
 struct evd_reported_runs evd_reported_runs_read(struct evd_call *call, const struct evd_run_results *results,
                                                 evd_stamp stamp);
 
-/** Once today's studies were added: one finding for each run with questioned exclusions that nobody has looked at
- * again. */
+/** Once the report's studies were added, as they are today: one finding for each run with questioned exclusions that
+ * nobody has looked at again. */
 void evd_check_model_runs(struct evd_call *call, const struct evd_run_results *results, struct evd_checks *checks);
 
 #endif

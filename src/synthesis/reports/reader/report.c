@@ -304,7 +304,7 @@ static struct evd_gold_batch visit_batch(struct visit *visit, struct evd_gold_cu
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
         evd_study_summaries_make(call, &visit->summarisers, study, &summaries[i]);
         evd_study_summaries_append(&visit->summarisers, study, &summaries[i]);
-        if (visit->checks != NULL) evd_gold_checks_add_work(call, visit->checks, &batch, i);
+        if (visit->checks != NULL) evd_gold_checks_add_work(call, visit->checks, &batch, i, summaries[i].disputes);
         evd_reader_scope_end(call, &scope);
         const struct evd_arena_mark mark = evd_arena_mark(evd_call_arena(call));
         if (visit->visitor.visit != NULL) visit->visitor.visit(visit->visitor.self, form, study);

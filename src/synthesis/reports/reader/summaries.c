@@ -91,10 +91,53 @@ bool evd_study_summaries_find(struct evd_call *call, const struct evd_summariser
     return needs_answers;
 }
 
+static evd_uuid digest_with_items(evd_uuid digest, const char *name, struct evd_items items) {
+    for (const struct evd_item *item = items.items; item < items.items + items.count; item++) {
+        const evd_uuid context = evd_answer_context(item->question, item->path, item->path_count);
+        const struct evd_text parts[] = {evd_uuid_part(&digest), evd_uuid_part(&context), item->list, item->outcome,
+                                         item->subgroup};
+        digest = evd_uuid_derive(name, parts, EVD_COUNT_OF(parts));
+    }
+    return digest;
+}
+
+bool evd_dispute_summary_find(struct evd_call *call, const struct evd_summarisers *all, struct evd_result_study *study,
+                              struct evd_study_summaries *summaries) {
+    if (evd_uuid_is_nil(summaries->key)) return true;
+    const char facts[] = {(char)study->gold_state.value, (char)study->has_lost_reviewer, (char)(all->checks != NULL),
+                          (char)all->form->results.asks_checks, (char)(all->form->results.item_keys.count > 0)};
+    const struct evd_text parts[] = {evd_uuid_part(&summaries->key), {facts, sizeof facts}};
+    const evd_uuid key = evd_uuid_derive("disputes", parts, EVD_COUNT_OF(parts));
+    summaries->disputes_key =
+        digest_with_items(digest_with_items(key, "queried", study->queried), "differing", study->differing);
+    summaries->disputes = evd_cached_part_borrow(call, summaries->disputes_key, all->of_batch);
+    if (summaries->disputes != NULL) study->marks = summaries->disputes->marks;
+    return summaries->disputes == NULL || all->needs_answers;
+}
+
+static void make_disputes(struct evd_call *call, const struct evd_summarisers *all,
+                          const struct evd_result_study *study, struct evd_study_summaries *summaries) {
+    struct evd_cached_part *part = evd_cached_part_new(call, all->of_batch);
+    struct evd_arena *arena = evd_cached_part_arena(part);
+    struct evd_dispute_summary *made = EVD_NEW(arena, struct evd_dispute_summary);
+    made->marks.result_count = study->marks.result_count;
+    made->marks.results = evd_arena_copy(arena, study->marks.results, study->marks.result_count * sizeof(bool));
+    made->cases.arena = arena;
+    if (all->checks != NULL) {
+        all->checks->checks->checklist->recording = &made->cases;
+        evd_check_disputes(all->checks, study);
+        all->checks->checks->checklist->recording = NULL;
+    }
+    summaries->disputes = made;
+    evd_cached_part_share(call, summaries->disputes_key, part, made);
+}
+
 void evd_study_summaries_make(struct evd_call *call, const struct evd_summarisers *all,
                               const struct evd_result_study *study, struct evd_study_summaries *summaries) {
     struct evd_arena *scratch = evd_call_arena(call);
     assert(evd_uuid_is_nil(summaries->key) || study->gold != NULL);
+    if (!evd_uuid_is_nil(summaries->disputes_key) && summaries->disputes == NULL)
+        make_disputes(call, all, study, summaries);
     for (size_t i = 0; i < all->count; i++) {
         const struct evd_summariser *each = &all->items[i];
         if (summaries->items[i] != NULL) continue;

@@ -3,12 +3,14 @@
  * from: the form's versions, the Study, the gold snapshot, the label and the consumer's context. A study whose
  * summaries are all cached needs none of its answers read.
  *
- * Summaries are the same for everybody. Disputes are not, so `append` adds them.
+ * Summaries are the same for everybody. Disputes are not, so `append` adds them. What follows from them is a part of
+ * its own, whose key also has the disputes that the caller sees.
  */
 #ifndef SYNTHESIS_REPORTS_READER_SUMMARIES_H
 #define SYNTHESIS_REPORTS_READER_SUMMARIES_H
 
 #include "evidenced/records/digest.h"
+#include "evidenced/synthesis/domain/checks/gold.h"
 #include "synthesis/reports/reader/report.h"
 
 struct evd_summariser {
@@ -32,14 +34,23 @@ struct evd_summarisers {
     const struct evd_report_form *form;
     struct evd_summariser items[EVD_MOST_SUMMARISERS];
     size_t count;
-    struct evd_arena *of_batch; /* the holder of the others; reset it after each batch */
-    bool needs_answers;         /* something else reads them too */
+    struct evd_arena *of_batch;           /* the holder of the others; reset it after each batch */
+    const struct evd_form_checks *checks; /* NULL unless disputes are checked */
+    bool needs_answers;                   /* something else reads them too */
+};
+
+/* What a study's disputes give, which takes its answers to find out. */
+struct evd_dispute_summary {
+    struct evd_marks marks;          /* only of its results */
+    struct evd_recorded_cases cases; /* if they are checked */
 };
 
 /* One study's summaries, by summariser. Starts zeroed. */
 struct evd_study_summaries {
     evd_uuid key; /* nil: they are not cached */
     const void *items[EVD_MOST_SUMMARISERS];
+    evd_uuid disputes_key; /* nil without disputes, or if they are not cached */
+    const struct evd_dispute_summary *disputes;
 };
 
 /** The summarisers, for analyses and for final results, that the report needs for this form. */
@@ -50,6 +61,11 @@ void evd_summarisers_add(struct evd_summarisers *all, struct evd_summariser summ
 /** Looks up the summaries of a study that has gold. Returns whether its answers are needed. */
 bool evd_study_summaries_find(struct evd_call *call, const struct evd_summarisers *all,
                               const struct evd_result_study *study, struct evd_study_summaries *ret_summaries);
+
+/** Then for a study with disputes: looks up what they give, and sets its marks. Returns whether its answers are needed.
+ */
+bool evd_dispute_summary_find(struct evd_call *call, const struct evd_summarisers *all, struct evd_result_study *study,
+                              struct evd_study_summaries *summaries);
 
 /** Makes and caches those that are missing. */
 void evd_study_summaries_make(struct evd_call *call, const struct evd_summarisers *all,

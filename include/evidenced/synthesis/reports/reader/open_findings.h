@@ -13,7 +13,6 @@
 struct evd_open_findings evd_open_findings_cached(struct evd_call *call, const struct evd_analysis_head *analyses);
 
 /** Runs the checks on the call's snapshot, as a long read, and caches the result. SizeLimitExceeded; StoreCorrupt. */
-struct evd_outcome evd_open_findings_read(struct evd_call *call, const struct evd_analysis_head *analyses,
-                                          struct evd_open_findings *ret_findings);
+struct evd_outcome evd_open_findings_read(struct evd_call *call, struct evd_open_findings *ret_findings);
 
 #endif
