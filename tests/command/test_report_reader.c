@@ -36,11 +36,11 @@ static void begin_empty(void) {
     house.admin = person(0);
 }
 
-/* One vote lets a study into a form that two reviewers complete. */
-static void add_stages(void) {
+/* The profile lets a study into a form that two reviewers complete. */
+static void add_stages_after(const char *profile) {
     review_roles(&house, 1, "['reviewer']");
     review_roles(&house, 2, "['reviewer']");
-    must(&evd_command_create_profile, 0, "{'name':'P','definition':{'agreement':{'mode':'single'}}}");
+    must(&evd_command_create_profile, 0, profile);
     run.ids.profile = seen_id("id");
     json_object_set(run.seen, "profile", json_object_get(run.seen, "id"));
     must(&evd_command_publish_profile, 0, "{'baseVersion':1}");
@@ -52,6 +52,10 @@ static void add_stages(void) {
     must(&evd_command_create_stage, 0, "{'name':'Extraction','formId':$id,'requiresInclude':$profile}");
     json_object_set(run.seen, "extraction", json_object_get(run.seen, "id"));
     must(&evd_command_publish_form, 0, "{'baseVersion':2}");
+}
+
+static void add_stages(void) {
+    add_stages_after("{'name':'P','definition':{'agreement':{'mode':'single'}}}");
 }
 
 static void begin(void) {
@@ -205,6 +209,51 @@ START_TEST(checks_that_were_read_under_a_wrong_date_hide_no_later_study) {
     must(&evd_command_add_studies, 0, "{'studies':[{'title':'RETRACTED: Gait'}]}");
     run.ids.study = seen_id("studyId");
     must(&evd_command_decide, 1, "{'profileVersion':1,'decision':'include'}");
+    ck_assert(checks_have("says so."));
+    end();
+}
+END_TEST
+
+static json_int_t flow_count(enum evd_flow_key key) {
+    must(&evd_command_get_flow, 0, NULL);
+    const json_t *counts = json_object_get(json_object_get(run.seen, "flow"), "counts");
+    return json_integer_value(json_object_get(json_array_get(counts, key), "n"));
+}
+
+START_TEST(a_view_without_a_cut_reads_only_the_studies_that_changed_since_a_seal) {
+    const struct evd_command *const views[] = {&evd_command_get_flow, &evd_command_get_profile_agreement,
+                                               &evd_command_get_form_agreement};
+    begin();
+    add_reconciled(1);
+    free(review_studies(&house, EVD_BATCH_RECORDS));
+    (void)cost_of(&evd_command_export_checks); /* it seals, as the index's job does in a daemon */
+    evd_result_cache_expire(house.runtime->results, INT64_MAX);
+    ck_assert_int_eq(flow_count(EVD_FLOW_TOTAL_STUDIES), 1);
+    add_included();
+    for (size_t i = 0; i < EVD_COUNT_OF(views); i++) {
+        struct cost cost = {0};
+        evd_store_observe(house.store, count_call, &cost);
+        must(views[i], 0, NULL);
+        evd_store_observe(house.store, NULL, NULL);
+        ck_assert_msg(cost.scanned_studies == 1, "%s scanned %zu", views[i]->name, cost.scanned_studies);
+    }
+    ck_assert_int_eq(flow_count(EVD_FLOW_TOTAL_STUDIES), 2);
+    end();
+}
+END_TEST
+
+START_TEST(a_copy_from_a_wrong_date_is_not_used_when_that_date_has_come) {
+    enum { HOUR_MS = 3600000 };
+    begin_empty();
+    house.clock.wall_ms += HOUR_MS;
+    ck_assert(!checks_have("says so."));
+    house.clock.wall_ms -= HOUR_MS;
+    add_stages();
+    must(&evd_command_add_studies, 0, "{'studies':[{'title':'RETRACTED: Gait'}]}");
+    run.ids.study = seen_id("studyId");
+    must(&evd_command_decide, 1, "{'profileVersion':1,'decision':'include'}");
+    house.clock.wall_ms += HOUR_MS + SKEW_MS;
+    add_included();
     ck_assert(checks_have("says so."));
     end();
 }
@@ -410,12 +459,31 @@ START_TEST(the_flow_and_the_methods_of_a_time_during_an_undo_stay) {
 }
 END_TEST
 
+START_TEST(a_study_that_new_criteria_include_is_listed_before_the_sweep_reaches_it) {
+    begin_empty();
+    add_stages_after("{'name':'P','definition':{'agreement':{'mode':'dual'}}}");
+    add_included();
+    must(&evd_command_list_missing_full_texts, 0, NULL);
+    ck_assert_uint_eq(json_array_size(json_object_get(run.last.body, "items")), 0);
+
+    run.ids = (struct evd_ids){.project = run.ids.project, .profile = run.ids.profile};
+    must(&evd_command_edit_profile, 0, "{'baseVersion':2,'definition':{'agreement':{'mode':'single'}}}");
+    must(&evd_command_publish_profile, 0, "{'baseVersion':3,'policy':{'completed':'keepCounted'}}");
+    must(&evd_command_list_missing_full_texts, 0, NULL);
+    ck_assert_uint_eq(json_array_size(json_object_get(run.last.body, "items")), 1);
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: the report reader",
               store_calls_grow_with_neither_votes_nor_studies_and_an_unchanged_project_takes_one,
               the_paper_reads_each_record_once_and_results_read_no_unscreened_one,
               after_a_change_the_manuscript_reads_only_the_changed_study_and_its_answers,
               the_checks_forget_a_record_of_an_import_that_rolled_back,
               checks_that_were_read_under_a_wrong_date_hide_no_later_study,
+              a_view_without_a_cut_reads_only_the_studies_that_changed_since_a_seal,
+              a_copy_from_a_wrong_date_is_not_used_when_that_date_has_come,
+              a_study_that_new_criteria_include_is_listed_before_the_sweep_reaches_it,
               a_namesake_that_is_excluded_after_the_cut_keeps_its_letter,
               a_flow_waits_for_a_commit_that_was_stamped_before_its_time,
               a_slow_clock_cannot_change_a_flow_and_an_unsealed_time_is_refused,

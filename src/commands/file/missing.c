@@ -5,6 +5,7 @@
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/studies/file.h"
 #include "evidenced/formats/references/reference_write.h"
+#include "evidenced/workflow/inclusion_scan.h"
 #include "evidenced/workflow/study_update.h"
 
 #include <assert.h>
@@ -25,6 +26,7 @@ struct missing {
     const struct evd_workflow *workflow;
     evd_uuid stage;
     bool has_stage, has_more;
+    struct evd_scan candidates;
     struct position examined;
     evd_uuid ids[EVD_LIMIT_PAGE + 1];
     size_t count;
@@ -50,21 +52,18 @@ static struct missing *begin_search(struct evd_call *call) {
     state->stage = stage.id;
     state->has_stage = stage.count == 0 || evd_workflow_stage(state->workflow, stage.id) != NULL;
     state->has_more = state->has_stage;
+    state->candidates = evd_full_texts_need_inclusion(state->workflow, stage.id)
+                            ? evd_inclusion_scan(call)
+                            : (struct evd_scan){.index = EVD_INDEX_all_studies};
     if (evd_page_position(call, &by_addition, &start))
         state->examined = (struct position){.id = start.id, .added_at = start.values[0].i64};
     return state;
 }
 
-/* Most records of a review are excluded by their abstracts, and the index of outcomes spares reading those. */
 static size_t candidates_read(struct evd_call *call, const struct missing *state,
                               const struct evd_study *const **ret_studies) {
-    const struct evd_value included = {
-        .kind = EVD_VALUE_TEXT,
-        .text = evd_name_text(&evd_names_screening_result, evd_name_of(EVD_SCREENING_INCLUDED))};
     const struct evd_value after = {.kind = EVD_VALUE_TIME, .i64 = state->examined.added_at};
-    struct evd_scan scan = {.index = EVD_INDEX_all_studies};
-    if (evd_full_texts_need_inclusion(state->workflow, state->stage))
-        scan = (struct evd_scan){.index = EVD_INDEX_screened_studies, .equal = &included, .equal_count = 1};
+    struct evd_scan scan = state->candidates;
     scan.limit = BATCH_STUDIES;
     scan.after = evd_uuid_is_nil(state->examined.id) ? NULL : &after;
     scan.after_id = state->examined.id;

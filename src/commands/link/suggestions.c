@@ -6,6 +6,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/walk.h"
 #include "evidenced/workflow/definition.h"
+#include "evidenced/workflow/inclusion_scan.h"
 #include "evidenced/workflow/link.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -148,12 +149,8 @@ static void offers_read(struct evd_call *call) {
         needs_inclusion &= rules->required != NULL;
     }
     if (!has_form || !evd_authority_has(call->membership, call->command->needs)) return;
-    const struct evd_value included = {
-        .kind = EVD_VALUE_TEXT,
-        .text = evd_name_text(&evd_names_screening_result, evd_name_of(EVD_SCREENING_INCLUDED))};
-    struct evd_scan scan = {.index = EVD_INDEX_all_studies};
-    if (needs_inclusion)
-        scan = (struct evd_scan){.index = EVD_INDEX_screened_studies, .equal = &included, .equal_count = 1};
+    struct evd_scan scan =
+        needs_inclusion ? evd_inclusion_scan(call) : (struct evd_scan){.index = EVD_INDEX_all_studies};
     scan.descending = true;
     search_records(call, workflow,
                    (struct search){.scan = scan, .most_records = MOST_OFFER_RECORDS, .is_for_extraction = true});

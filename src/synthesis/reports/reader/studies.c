@@ -1,8 +1,7 @@
 /* Which records a report must walk. Results need few, because screening excludes most. */
 #include "evidenced/workflow/history.h"
+#include "evidenced/workflow/inclusion_scan.h"
 #include "synthesis/reports/reader/parts.h"
-
-static const struct evd_value included = {.kind = EVD_VALUE_TEXT, .text = EVD_TEXT_INIT("Included")};
 
 /*
  * Do all forms take only included studies? Every form matters, because a label's letter counts the namesakes in all of
@@ -52,7 +51,7 @@ struct evd_copy_walk *evd_report_study_walk(struct evd_call *call, const struct 
     if ((report->request.parts & EVD_REPORT_INCLUDED_ONLY) == 0 || !forms_need_inclusion(report) ||
         may_have_lost_inclusion(call, report))
         return evd_copy_walk_new(call, EVD_COPY_OF_STUDIES, report->totals);
-    const struct evd_scan scan = {
-        .index = EVD_INDEX_screened_studies, .equal = &included, .equal_count = 1, .limit = EVD_BATCH_RECORDS};
+    struct evd_scan scan = evd_inclusion_scan(call);
+    scan.limit = EVD_BATCH_RECORDS;
     return evd_copy_walk_of(call, (struct evd_batch){.scan = scan}, report->totals);
 }
