@@ -49,6 +49,7 @@ static void add_stages_after(const char *profile) {
     must(&evd_command_create_form, 0,
          "{'name':'F','capacity':{'target':2},'questions':[{'id':'q2','label':'2','kind':'text'}]}");
     run.ids.form = seen_id("id");
+    json_object_set(run.seen, "theForm", json_object_get(run.seen, "id"));
     must(&evd_command_create_stage, 0, "{'name':'Extraction','formId':$id,'requiresInclude':$profile}");
     json_object_set(run.seen, "extraction", json_object_get(run.seen, "id"));
     must(&evd_command_publish_form, 0, "{'baseVersion':2}");
@@ -475,6 +476,31 @@ START_TEST(a_study_that_new_criteria_include_is_listed_before_the_sweep_reaches_
 }
 END_TEST
 
+static bool overview_knows_findings(void) {
+    must(&evd_command_get_overview, 0, NULL);
+    return json_array_size(json_object_get(run.last.body, "todo")) > 0; /* without totals, it has only findings */
+}
+
+START_TEST(checks_give_the_overview_their_findings_unless_an_analysis_came_after_their_cut) {
+    begin();
+    add_reconciled(1);
+    run.ids = (struct evd_ids){.project = run.ids.project};
+    struct asked *asked = asked_new(&house, &evd_command_export_checks, run.ids, house.admin, evd_uuid_nil(), NULL);
+    struct streamed file = {0};
+    ck_assert(asked_piece(asked, &file));
+    must(&evd_command_create_analysis, 0,
+         "{'definition':{'name':'A','formId':$theForm,'outcomes':['O'],'times':[''],'measure':'proportion'}}");
+    while (asked_piece(asked, &file)) {
+    }
+    streamed_done(&file);
+    asked_drop(asked);
+    ck_assert(!overview_knows_findings());
+    (void)cost_of(&evd_command_export_checks);
+    ck_assert(overview_knows_findings());
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: the report reader",
               store_calls_grow_with_neither_votes_nor_studies_and_an_unchanged_project_takes_one,
               the_paper_reads_each_record_once_and_results_read_no_unscreened_one,
@@ -483,6 +509,7 @@ EVD_TEST_MAIN("commands: the report reader",
               checks_that_were_read_under_a_wrong_date_hide_no_later_study,
               a_view_without_a_cut_reads_only_the_studies_that_changed_since_a_seal,
               a_copy_from_a_wrong_date_is_not_used_when_that_date_has_come,
+              checks_give_the_overview_their_findings_unless_an_analysis_came_after_their_cut,
               a_study_that_new_criteria_include_is_listed_before_the_sweep_reaches_it,
               a_namesake_that_is_excluded_after_the_cut_keeps_its_letter,
               a_flow_waits_for_a_commit_that_was_stamped_before_its_time,

@@ -38,8 +38,10 @@ struct evd_open_findings evd_open_findings_keep(struct evd_call *call, const str
     const struct evd_analysis_head *analyses;
     EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
     evd_reader_fetch(call);
-    evd_result_cache_put_current(call, cache_id(call, analyses),
-                                 (struct evd_text){(const char *)items, (count + 1) * sizeof *items});
+    /* An export read the analyses at its cut, and they may have been edited since. */
+    if (analyses == NULL || analyses->base.stamp <= report->request.stamp)
+        evd_result_cache_put_current(call, cache_id(call, analyses),
+                                     (struct evd_text){(const char *)items, (count + 1) * sizeof *items});
     return (struct evd_open_findings){.is_known = true, .items = items, .count = count};
 }
 
