@@ -226,8 +226,8 @@ test('an old draft’s n outlasts an autosave after the activation, and stays cl
   assert.deepEqual(valuesOf(await drafted(), SIZE), []);
 });
 
-test('an old conflict copy shows its n as an answer too', async (context) => {
-  const { held, trial, ada, tab } = await oldDraft(context);
+test('an old conflict copy shows its n as an answer too, and gives it to a draft on the new form', async (context) => {
+  const { held, trial, ada, tab, autosave, drafted } = await oldDraft(context);
   const other = tab.beside();
   const late = { ...other.body({}), content: { answers: withOldNotes(285) } };
   await ada.ask('PUT', tab.at, { body: late, headers: other.condition });
@@ -236,6 +236,10 @@ test('an old conflict copy shows its n as an answer too', async (context) => {
   const [copy] = await tab.copies();
   const { content } = await body(ada.get(`${tab.at}/conflicts/${copy!.id}`));
   assert.deepEqual(valuesOf(content.answers, SIZE), [285]);
+
+  await autosave(await drafted(), { formVersion: 2 });
+  await body(ada.post(`${tab.at}/conflicts/${copy!.id}/adopt`, { holder: tab.holder, etag: tab.etag }));
+  assert.deepEqual(valuesOf(await drafted(), SIZE), [285, 300], 'each has an arm of its own');
 });
 
 test('an old form gains the n at its next publication: nobody owes it, and nothing is outdated or moves', async (context) => {

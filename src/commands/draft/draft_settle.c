@@ -4,6 +4,7 @@
 #include "commands/draft/draft.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/migrations/readers/workflow/old_arm_sizes.h"
 #include "evidenced/records/keys.h"
 
 struct settle {
@@ -140,8 +141,9 @@ static void adopt_read(struct evd_call *call) {
         state->room = *route == NULL ? evd_outcome_of(EVD_NOT_FOUND) : evd_draft_session_room(call);
     }
     const struct evd_session_draft *draft = state->draft;
-    state->content = evd_draft_overlay(draft->content, state->copy->content, NULL, 0, evd_call_arena(call));
-    if (!evd_draft_overwrites(state->copy->content, draft->content, evd_call_arena(call))) return;
+    const struct evd_draft_content adopted = evd_old_adopted_sizes_read(call, state->copy, draft->form_version);
+    state->content = evd_draft_overlay(draft->content, &adopted, NULL, 0, evd_call_arena(call));
+    if (!evd_draft_overwrites(&adopted, draft->content, evd_call_arena(call))) return;
     state->keeping = (struct evd_draft_keeping){.content = draft->content,
                                                 .reason = EVD_COPY_LEFT_OUT,
                                                 .session = draft->session,

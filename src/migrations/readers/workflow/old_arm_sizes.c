@@ -102,6 +102,15 @@ struct evd_draft_content evd_old_draft_sizes_read(struct evd_call *call, struct 
     return all;
 }
 
+struct evd_draft_content evd_old_adopted_sizes_read(struct evd_call *call, const struct evd_draft_copy *copy,
+                                                    int64_t form_version) {
+    const struct evd_draft_content stored = *copy->content;
+    /* A draft on a form version without the question cannot store an n, and gets it from the notes when it is read. */
+    const bool is_read_later =
+        evd_old_draft_sizes_read(call, stored, form_version).answers.items != stored.answers.items;
+    return is_read_later ? stored : evd_old_draft_sizes_read(call, stored, copy->form_version);
+}
+
 static struct evd_answer_change *find_size_change(const struct evd_answer *size, const struct evd_draft_content *all) {
     for (size_t i = 0; i < all->answers.count; i++) {
         struct evd_answer_change *change = &all->answers.items[i];

@@ -25,6 +25,10 @@ struct evd_revision_list evd_old_gold_sizes_read(struct evd_call *call, const st
 struct evd_draft_content evd_old_draft_sizes_read(struct evd_call *call, struct evd_draft_content stored,
                                                   int64_t form_version);
 
+/** What adopting a conflict copy lays over a draft on `form_version`, so that the draft shows the copy's n. */
+struct evd_draft_content evd_old_adopted_sizes_read(struct evd_call *call, const struct evd_draft_copy *copy,
+                                                    int64_t form_version);
+
 /**
  * The changes that a Save stores if it is the session's first under a `definition` that asks for an arm's n: the
  * request's, followed by each n that the reviewer was shown and has left as it was. Borrows `given`.
