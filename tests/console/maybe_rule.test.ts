@@ -31,18 +31,28 @@ story('a later screening states its Maybe rule, for which a daemon of 0.9.0 has 
   assert.equal(profile.agreement.unsureIsConflict, true);
 });
 
-story('saving the criteria as they are shown lets their stage follow another screening', async () => {
-  const review = await Review.create(daemon);
-  const stages = `${review.path}/stages`;
-  const { id } = await posted(review.admin, stages, {
-    name: 'Full text',
-    profile: { ...SINGLE, criteria: 'Adults' },
-  });
-  const page = await open(review.admin, `/projects/${review.project}/protocol`);
-  await click(page, 'Edit the criteria');
-  await sentBy(page, 'Save', '/publications');
+story(
+  'saving the criteria as they are shown lets their stage follow another screening, and a rewording does not',
+  async () => {
+    const review = await Review.create(daemon);
+    const stages = `${review.path}/stages`;
+    const { id } = await posted(review.admin, stages, {
+      name: 'Full text',
+      profile: { ...SINGLE, criteria: 'Adults' },
+    });
+    const page = await open(review.admin, `/projects/${review.project}/protocol`);
+    await click(page, 'Edit the criteria');
+    await page.getByLabel('Eligibility criteria').fill('Adults only');
+    const published = page.waitForResponse((each) => each.url().endsWith('/publications'));
+    const { definition } = await sentBy(page, 'Save', '/draft');
+    assert.equal(definition.agreement.unsureIsConflict, undefined);
+    await published;
+    const again = await open(review.admin, `/projects/${review.project}/protocol`);
+    await click(again, 'Edit the criteria');
+    await sentBy(again, 'Save', '/publications');
 
-  const { profile: requiresInclude } = await Screening.add(review, SINGLE);
-  await posted(review.admin, `${stages}/${id}/settings`, { baseVersion: 1, requiresInclude });
-  assert.equal((await read(review, `/stages/${id}`)).requiresInclude, requiresInclude);
-});
+    const { profile: requiresInclude } = await Screening.add(review, SINGLE);
+    await posted(review.admin, `${stages}/${id}/settings`, { baseVersion: 1, requiresInclude });
+    assert.equal((await read(review, `/stages/${id}`)).requiresInclude, requiresInclude);
+  },
+);

@@ -19,10 +19,9 @@ const canonical = (whole: unknown) =>
 
 export const isSame = (a: unknown, b: unknown): boolean => canonical(a) === canonical(b);
 
-/** As it is published. It states the Maybe rule that the editor shows, which a later screening must have done. */
+/** As it is published. */
 export const tidied = (definition: Definition): Definition => ({
   ...definition,
-  agreement: { ...definition.agreement, unsureIsConflict: Boolean(definition.agreement.unsureIsConflict) },
   criteria: definition.criteria?.trim() || undefined,
   exclusionReasons: definition.exclusionReasons
     ?.map((reason) => ({ ...reason, label: reason.label.trim() }))
