@@ -50,13 +50,18 @@ static bool is_fixed(const struct run *run, const struct evd_plan_edit *first) {
     return first->period > (begins_plan ? run->first_planned_period : 0);
 }
 
+static bool is_undone(const struct run *run, const struct evd_plan_edit *edit, const struct evd_plan_edit *last) {
+    const struct evd_protocol_change lasting = difference(run, edit, last, EVD_ALL_PARTS);
+    return is_empty(lasting) || (edit->change.settings & ~lasting.settings) != 0;
+}
+
 static void add_amendments(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
     bool has_baseline = is_fixed(run, first);
     for (const struct evd_plan_edit *edit = first; edit <= last; edit++) {
         if (!edit->has_reason && !(has_baseline && edit == last)) continue;
         if (!has_baseline) first = edit;
         /* Without the edit that undid it, an explained one would read as if it still held. */
-        has_baseline = has_baseline || is_empty(difference(run, edit, last, EVD_ALL_PARTS));
+        has_baseline = has_baseline || is_undone(run, edit, last);
         add_amendment(run, first, edit);
         first = edit + 1;
     }

@@ -4,6 +4,8 @@
 #include "evidenced/synthesis/domain/amendments/net_changes.h"
 #include "synthesis/domain/amendments/change_text.h"
 
+#include <ctype.h>
+
 static struct evd_arena *arena(void) {
     static struct evd_arena shared;
     if (shared.cap_bytes == 0) evd_arena_init(&shared, 1 << 22);
@@ -312,14 +314,17 @@ END_TEST
 
 /*
  * A history is written as the criteria after each edit, one letter each, or "-" for none. "|" fixes the protocol, "!"
- * gives the edit before it a reason, and "." confirms all before it.
+ * gives the edit before it a reason, and "." confirms all before it. A small letter adds a reason for exclusion.
  */
 struct criteria_edit {
     char before, after;
 };
 
 static struct evd_protocol_change compare_letters(char was, char is, enum evd_compared_parts parts) {
-    struct evd_profile_definition before = {.criteria = {&was, was != '-'}}, after = {.criteria = {&is, is != '-'}};
+    struct evd_exclusion_reason reason = {.id = EVD_TEXT("r"), .label = EVD_TEXT("R")};
+    const char old = (char)toupper(was), new = (char)toupper(is);
+    struct evd_profile_definition before = {.criteria = {&old, was != '-'}, .reasons = {&reason, old != was}},
+                                  after = {.criteria = {&new, is != '-'}, .reasons = {&reason, new != is}};
     return evd_criteria_change(&(struct evd_profile_version){.definition = &before},
                                &(struct evd_profile_version){.definition = &after}, EVD_TEXT("All"), parts, arena());
 }
@@ -393,6 +398,7 @@ START_TEST(an_amendment_is_a_net_difference_from_a_fixed_protocol) {
         {"AB!A!", false, "A>B B>A "},
         {"AB!C!B", false, "A>B B>C C>B ?"},
         {"AB!CD!C", false, "A>B C>D D>C ?"},
+        {"AB!Aa", false, "A>B B>A\nReason for exclusion: R ?"},
         {"A|B!A", true, "A>B B>A "},
         {"A|BA!", true, "?"},
     };
