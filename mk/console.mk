@@ -56,12 +56,10 @@ $(CONSOLE)/index.html: $(CONSOLE)/reference.js $(CONSOLE_SRCS) $(VOCABULARY) web
 	    --metafile=$(BUILD)/chunks/meta.json web/src/app/main.tsx
 	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) --loader:.bcmap=binary --loader:.pfb=binary console=web/src/app/style.css \
 	    pdf-data=web/src/components/viewer/pdf-data.ts word=web/src/components/manuscript/word/word.ts tiff=web/src/components/exports/tiff.ts \
-	    document=web/src/pages/manuscript/word-file/library.ts
+	    document=web/src/pages/manuscript/word-file/library.ts pdf=web/src/components/viewer/pdf.ts
 	@cp $(PDFJS)/legacy/build/pdf.worker.min.mjs $(@D)/pdf-worker.js
 	@cp $(PDFJS)/wasm/*_nowasm_fallback.js $(@D)
 	@$(ESBUILD) --platform=node --outfile=$(BUILD)/chunks/list.mjs web/chunks.ts
-	@chunks=$$($(NODE) $(BUILD)/chunks/list.mjs $(@D)) && \
-	    $(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) --define:PDF_CHUNKS="$$chunks" web/src/components/viewer/pdf.ts
 	@chunks=$$($(NODE) $(BUILD)/chunks/list.mjs $(@D) $(BUILD)/chunks/meta.json) && \
 	    $(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) --define:CHUNKS="$$chunks" console=web/src/app/loader.ts
 	@cd node_modules && tail -n +1 $$($(NPM) ls --omit=dev --omit=optional --all --parseable | sed -n '/esbuild/d; /@napi-rs/d; s|/node_modules/|\n|; s|.*\n||p' | \

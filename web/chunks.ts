@@ -1,7 +1,6 @@
 // Copies built files into DIRECTORY/chunks under hashed names, and prints the addresses (web/src/api/chunks.ts).
 //
-//   chunks DIRECTORY            those that the PDF viewer loads
-//   chunks DIRECTORY METAFILE   those of the console, with esbuild's metafile of its script
+//   chunks DIRECTORY METAFILE   with esbuild's metafile of the console's script
 //
 // The originals stay, because the consoles of earlier releases request them.
 import type { Metafile } from 'esbuild';
@@ -9,10 +8,10 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, parse } from 'node:path';
-import type { Chunks, PageBundle, PdfChunks } from './src/api/chunks';
+import type { Chunks, PageBundle, PdfWorkerChunks } from './src/api/chunks';
 
 const DECODERS = ['jbig2_nowasm_fallback.js', 'openjpeg_nowasm_fallback.js'];
-const [directory, metafile] = process.argv.slice(2) as [string, string?];
+const [directory, metafile] = process.argv.slice(2) as [string, string];
 
 const read = (file: string) => readFileSync(join(directory, file), 'utf8');
 const addressOf = (file: string) => `chunks/${basename(file)}`;
@@ -26,7 +25,7 @@ function addChunk(file: string, content = read(file)): string {
   return address;
 }
 
-function pdfChunks(): PdfChunks {
+function pdfWorkerChunks(): PdfWorkerChunks {
   const decoders = DECODERS.map((file) => addChunk(file));
   // pdf.js has an option for the decoders' folder, but none for their names.
   let worker = read('pdf-worker.js');
@@ -34,7 +33,7 @@ function pdfChunks(): PdfChunks {
     assert.ok(worker.includes(`"${file}"`), `The worker of pdf.js no longer names ${file}.`);
     worker = worker.replaceAll(`"${file}"`, `"${decoders[at]}"`);
   }
-  return { worker: addChunk('pdf-worker.js', worker), data: addChunk('pdf-data.js'), decoders };
+  return { script: addChunk('pdf-worker.js', worker), decoders };
 }
 
 function consoleChunks({ outputs }: Metafile): Chunks {
@@ -54,12 +53,12 @@ function consoleChunks({ outputs }: Metafile): Chunks {
   for (const file of Object.keys(outputs)) assert.ok(listed.has(addressOf(file)), `No bundle lists ${file}.`);
   const libraries = {
     pdf: addChunk('pdf.js'),
+    pdfData: addChunk('pdf-data.js'),
     word: addChunk('word.js'),
     tiff: addChunk('tiff.js'),
     document: addChunk('document.js'),
   };
-  return { entry: first[0]!, style: addChunk('console.css'), first, pages, libraries };
+  return { entry: first[0]!, style: addChunk('console.css'), first, pages, libraries, pdfWorker: pdfWorkerChunks() };
 }
 
-const chunks = metafile ? consoleChunks(JSON.parse(readFileSync(metafile, 'utf8')) as Metafile) : pdfChunks();
-console.log(JSON.stringify(chunks));
+console.log(JSON.stringify(consoleChunks(JSON.parse(readFileSync(metafile, 'utf8')) as Metafile)));

@@ -5,7 +5,7 @@
 // tried again after that, so each chunk is first fetched into the browser's cache, until a daemon has it.
 
 export type PageBundle = 'reviewing' | 'reporting' | 'managing';
-export type Library = 'pdf' | 'word' | 'tiff' | 'document';
+export type Library = 'pdf' | 'pdfData' | 'word' | 'tiff' | 'document';
 
 /** The addresses of one build's chunks, relative to index.html. */
 export interface Chunks {
@@ -16,12 +16,11 @@ export interface Chunks {
   /** What each bundle needs beside `first`. */
   pages: Record<PageBundle, string[]>;
   libraries: Record<Library, string>;
+  pdfWorker: PdfWorkerChunks;
 }
 
-/** Those that the PDF viewer loads itself. */
-export interface PdfChunks {
-  worker: string;
-  data: string;
+export interface PdfWorkerChunks {
+  script: string;
   /** The worker imports them for scanned pages. */
   decoders: string[];
 }
@@ -45,7 +44,7 @@ async function cache(chunk: string): Promise<void> {
 /** Never rejects: a failure shows when the chunk is used. */
 export const cacheAll = (chunks: string[]): Promise<unknown> => Promise.allSettled(chunks.map(cache));
 
-export async function importChunk<Module>(chunk: string): Promise<Module> {
+async function importChunk<Module>(chunk: string): Promise<Module> {
   await cacheAll([chunk]);
   return (await import(urlOf(chunk))) as Module;
 }
@@ -59,8 +58,21 @@ export function setChunks(chunks: Chunks): void {
 
 export const cachePages = (bundle: PageBundle): Promise<unknown> => cacheAll(running.pages[bundle]);
 
+/** Returns the address of the worker's script. */
+export async function cachePdfWorker(): Promise<string> {
+  const { script, decoders } = running.pdfWorker;
+  await cacheAll([script, ...decoders]);
+  return urlOf(script);
+}
+
+const libraries = new Map<Library, Promise<unknown>>();
+
 /** Fetches a script that the console does not need at start. `what` names it in the failure. */
-export const loadLibrary = <Module>(library: Library, what: string): Promise<Module> =>
-  importChunk<Module>(running.libraries[library]).catch((cause: unknown) => {
+export function loadLibrary<Module>(library: Library, what: string): Promise<Module> {
+  function fail(cause: unknown): never {
+    libraries.delete(library);
     throw new Error(`${what} could not be loaded. Reload this page.`, { cause });
-  });
+  }
+  if (!libraries.has(library)) libraries.set(library, importChunk(running.libraries[library]).catch(fail));
+  return libraries.get(library) as Promise<Module>;
+}

@@ -7,14 +7,14 @@ import { useRead } from '../../api/query';
 export type ReadableFile = Schemas['FileView'] & { linkedTitle?: string };
 
 async function readFiles(api: ProjectApi, study: string, withLinked: boolean): Promise<ReadableFile[]> {
-  const [own, reports] = await Promise.all([
+  const [own, reports, linked] = await Promise.all([
     api.get('/studies/{study}/files', { study }),
     withLinked ? api.get('/studies/{study}/reports', { study }) : { items: [] },
+    withLinked ? api.get('/studies/{study}/files', { study }, { linked: true }) : { items: [] },
   ]);
   if (reports.items.length <= 1) return own.items;
-  const all = await api.get('/studies/{study}/files', { study }, { linked: true });
   const titleOf = (report: string) => reports.items.find(({ id }) => id === report)?.title ?? 'Linked report';
-  return [...own.items, ...all.items.map((file) => ({ ...file, linkedTitle: titleOf(file.studyId) }))];
+  return [...own.items, ...linked.items.map((file) => ({ ...file, linkedTitle: titleOf(file.studyId) }))];
 }
 
 /** Merged duplicates often have the same paper. */
