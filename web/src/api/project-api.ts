@@ -94,7 +94,14 @@ export class ProjectApi {
   }
 
   async questions(form: string, formVersion: number): Promise<Schemas['Question'][]> {
-    const version = (await this.get('/forms/{form}', { form })).versionIds?.[formVersion - 1];
+    return this.questionsOf(await this.get('/forms/{form}', { form }), formVersion);
+  }
+
+  async questionsOf(
+    { id: form, versionIds }: Schemas['FormView'],
+    formVersion: number,
+  ): Promise<Schemas['Question'][]> {
+    const version = versionIds?.[formVersion - 1];
     return version ? (await this.get('/forms/{form}/versions/{version}', { form, version })).questions : [];
   }
 

@@ -24,8 +24,13 @@ export type Node = {
 };
 export type Instance = { answer: Answer; children: Node[] };
 
-export const keyOf = ({ question, path }: Place): string =>
-  JSON.stringify([question, ...(path ?? []).flatMap((step) => [step.question, step.element])]);
+/** A loop, because opening a form calls this many thousand times, and `flatMap` is several times slower. */
+export function keyOf({ question, path }: Place): string {
+  const parts = [question];
+  for (const step of path ?? []) parts.push(step.question, step.element);
+  return JSON.stringify(parts);
+}
+
 export const elementOf = ({ question, path }: Place): string | undefined =>
   path?.at(-1)?.question === question ? path.at(-1)?.element : undefined;
 export const hasElements = (question: Question): boolean => question.kind === 'unit' || question.split === true;

@@ -9,5 +9,6 @@ export async function readFinalAnswers(api: ProjectApi, study: string, form: str
   const tree = await savedTree(api, form, gold);
   const ranks = new Map(tree.inOrder().map((answer, rank) => [keyOf(answer), rank]));
   const rankOf = (answer: Answer) => ranks.get(keyOf(answer)) ?? ranks.size;
-  return { answers: [...gold.answers].sort((a, b) => rankOf(a) - rankOf(b)), tree };
+  const ranked = gold.answers.map((answer) => ({ answer, rank: rankOf(answer) }));
+  return { answers: ranked.sort((a, b) => a.rank - b.rank).map(({ answer }) => answer), tree };
 }

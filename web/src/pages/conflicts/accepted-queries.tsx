@@ -5,19 +5,22 @@ import { readFinalAnswers } from '../../components/answers/final-answer-tree';
 import { ErrorNote, Note } from '../../ui/layout';
 import { useRead } from '../../api/query';
 
-export async function readAcceptedQueries(api: ProjectApi, form: string, answers: { revision: string }[]) {
-  const accepted = await api.all('/forms/{form}/queries', { form }, { queryState: 'accepted' });
-  const revisions = new Set(answers.map(({ revision }) => revision));
-  return accepted.filter(({ target }) => revisions.has(target.revision));
+const readAccepted = (api: ProjectApi, form: string) =>
+  api.all('/forms/{form}/queries', { form }, { queryState: 'accepted' });
+
+/** A study's final answers, with the accepted queries on them. Null if it has none. */
+export async function readQueriedAnswers(api: ProjectApi, study: string, form: string) {
+  const [final, accepted] = await Promise.all([readFinalAnswers(api, study, form), readAccepted(api, form)]);
+  const revisions = new Set(final?.answers.map(({ revision }) => revision));
+  return final && { ...final, queries: accepted.filter(({ target }) => revisions.has(target.revision)) };
 }
 
 /** The accepted queries on answers that are still final. The comparison itself may show no difference there. */
 export function AcceptedQueries({ study, form }: { study: string; form: string }) {
   const { api } = useProject();
   const { value, error } = useRead(['accepted queries', study, form], async () => {
-    const final = await readFinalAnswers(api, study, form);
-    if (!final) return null;
-    return { tree: final.tree, queries: await readAcceptedQueries(api, form, final.answers) };
+    const isQueried = (await readAccepted(api, form)).some(({ studyId }) => studyId === study);
+    return isQueried ? readQueriedAnswers(api, study, form) : null;
   });
   return (
     <>

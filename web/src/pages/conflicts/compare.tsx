@@ -3,6 +3,7 @@ import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { isBlinded } from '../../api/project-api';
+import { useGet } from '../../api/query';
 import { HiddenNote } from '../../components/blinding/hidden-note';
 import { Workspace } from '../../components/viewer/workspace';
 import { useLoad, useWindowEvent } from '../../ui/hooks';
@@ -16,6 +17,7 @@ export function ComparePage({ stage, study }: { stage: Schemas['StageView']; stu
   const { api, me } = useProject();
   const claim = useMemo(() => new EditorClaim(api, { study, form: stage.formId! }), []);
   const page = useLoad((signal) => openComparison(claim, me, signal));
+  const record = useGet('/studies/{study}', { study });
   useLayoutEffect(() => () => claim.close(), []);
   useWindowEvent('pagehide', () => void claim.release());
   useWindowEvent('pageshow', ({ persisted }) => void (persisted && page.reload()));
@@ -32,7 +34,7 @@ export function ComparePage({ stage, study }: { stage: Schemas['StageView']; stu
       </Page>
     );
   return (
-    <Workspace kind="form" study={page.value?.record} {...heading}>
+    <Workspace kind="form" study={page.error ? undefined : record.value} {...heading}>
       <Loaded from={page}>
         {(opened) => <ComparisonEditor stage={stage.id} opened={opened} reopen={page.reload} />}
       </Loaded>

@@ -32,11 +32,17 @@ async function read(api: ProjectApi, ids: { study: string; form: string }) {
 }
 
 /** `additions`: what the form has gained since the final answers, if a publication asked for that, and what a load left open in them. */
-async function readForm(api: ProjectApi, ids: { study: string; form: string }, view: Schemas['ComparisonView']) {
+async function readForm(
+  api: ProjectApi,
+  ids: { study: string; form: string },
+  definition: Schemas['FormView'],
+  view: Schemas['ComparisonView'],
+) {
   const { form } = ids;
-  const { publishedVersion, policies = [] } = await api.get('/forms/{form}', { form });
-  const compared = await api.questions(form, view.formVersion);
-  const published = publishedVersion === view.formVersion ? compared : await api.questions(form, publishedVersion!);
+  const { publishedVersion, policies = [] } = definition;
+  const compared = await api.questionsOf(definition, view.formVersion);
+  const published =
+    publishedVersion === view.formVersion ? compared : await api.questionsOf(definition, publishedVersion!);
   const asking = policies.filter(({ askAdditions, seq }) => askAdditions && seq <= view.formVersion);
   const gold =
     view.task.goldId && asking.length > 0
@@ -44,7 +50,7 @@ async function readForm(api: ProjectApi, ids: { study: string; form: string }, v
       : undefined;
   const earlier =
     gold && asking.some(({ seq }) => seq > gold.formVersion)
-      ? await api.questions(form, gold.soughtFormVersion ?? gold.formVersion)
+      ? await api.questionsOf(definition, gold.soughtFormVersion ?? gold.formVersion)
       : undefined;
   return {
     questions: withPresentNames(withPublishedOutcomes(compared, published), view.presentNames),
@@ -58,8 +64,8 @@ export async function openComparison(claim: EditorClaim, me: string, signal: Abo
   await draftsClosed();
   await outbox.settled(outbox.list().filter(({ path }) => path.includes(ids.study)));
   await claim.take();
-  const [record, first, isOwnImported] = await Promise.all([
-    api.get('/studies/{study}', ids),
+  const [definition, first, isOwnImported] = await Promise.all([
+    api.get('/forms/{form}', ids),
     read(api, ids),
     hasImportedAnswers(api, me, ids.study, ids.form),
   ]);
@@ -72,10 +78,9 @@ export async function openComparison(claim: EditorClaim, me: string, signal: Abo
   return {
     ids,
     claim,
-    record,
     isOwnImported,
     validator: new AnswerValidator(api, ids.form, current.comparison.formVersion),
-    ...(await readForm(api, ids, current.comparison)),
+    ...(await readForm(api, ids, definition, current.comparison)),
     ...current,
   };
 }

@@ -1,13 +1,12 @@
 // Asks why, before Finalise changes a final answer or overrules the reviewers.
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
-import { readFinalAnswers } from '../../components/answers/final-answer-tree';
 import { correctionsOf, withoutStaleQuotes, type Correction } from '../../rules/corrections';
 import { finalAnswersWithCopies, openKeys, type Resolution, type Row } from '../../rules/resolution';
 import { copiesOf, withCopiesCorrected, type ResultCopy } from '../../rules/result-copies';
 import { FormTree, keyOf, type Question } from '../../rules/tree';
 import type { Action } from '../../ui/hooks';
-import { readAcceptedQueries } from './accepted-queries';
+import { readQueriedAnswers } from './accepted-queries';
 import { CorrectionDialog } from './correction-dialog';
 
 type Opened = {
@@ -34,10 +33,7 @@ export function useReason({ ids, questions, comparison: { rows, task } }: Opened
   // A refused Finalise must not cost the reason.
   const last = useRef('');
 
-  async function readPublished() {
-    const final = await readFinalAnswers(api, ids.study, ids.form);
-    return final && { ...final, queries: await readAcceptedQueries(api, ids.form, final.answers) };
-  }
+  const readPublished = () => readQueriedAnswers(api, ids.study, ids.form);
   // Read ahead, so that Finalise also works while the connection is lost.
   const early = useMemo(() => (task.goldId ? readPublished().catch(() => null) : null), [task.goldId]);
   const getPublished = async () => (task.goldId ? ((await early) ?? (await readPublished())) : null);

@@ -3,6 +3,7 @@ import type { Draft, Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../../api/project-api';
 import { projectLink, useProject } from '../../api/context';
+import { useGet } from '../../api/query';
 import { AnswerValidator } from '../../api/validation';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormOutline } from '../../components/answers/form-outline';
@@ -67,17 +68,17 @@ const ADVICE = {
 async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSignal) {
   const ids = { study, form: stage.formId! };
   await draftsClosed();
-  const [record, reports, { publishedVersion: formVersion }, session, succession] = await Promise.all([
-    api.get('/studies/{study}', ids),
+  const [reports, definition, session, succession] = await Promise.all([
     api.get('/studies/{study}/reports', ids),
     api.get('/forms/{form}', ids),
     api.get('/studies/{study}/forms/{form}/session', ids).catch(nullIfMissing),
     api.get('/studies/{study}/forms/{form}/session/prerequisites', ids).catch(nullIfMissing),
   ]);
+  const formVersion = definition.publishedVersion;
   if (!formVersion) throw new Error('This form has not been published yet.');
-  const published = await api.questions(ids.form, formVersion);
+  const published = await api.questionsOf(definition, formVersion);
   const olderVersionId = session?.formVersion && session.formVersion < formVersion ? session.versionId : undefined;
-  const additionsAfter = async (seq: number) => additionsBetween(await api.questions(ids.form, seq), published);
+  const additionsAfter = async (seq: number) => additionsBetween(await api.questionsOf(definition, seq), published);
   const inherited = succession ? await additionsAfter(succession.afterFormVersion) : undefined;
   const additions = session?.needsAdditions
     ? await additionsAfter(session.soughtFormVersion ?? session.formVersion!)
@@ -102,7 +103,7 @@ async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSigna
   const drafted = additions ? changedPlaces([...saved, ...prerequisites], source.read()) : [];
   const form = { questions, wording, formVersion, olderVersionId, additions, owesAdditions, source, drafted };
   const validator = new AnswerValidator(api, ids.form, formVersion, succession?.afterFormVersion);
-  return { ...form, isSuccessor: Boolean(succession), validator, record, mainReport, draft, endClaim, claimError };
+  return { ...form, isSuccessor: Boolean(succession), validator, mainReport, draft, endClaim, claimError };
 }
 
 function Editor({ stage, study, opened }: Props & { opened: Awaited<ReturnType<typeof open>> }) {
@@ -256,10 +257,11 @@ function Editor({ stage, study, opened }: Props & { opened: Awaited<ReturnType<t
 export function ExtractPage(props: Props) {
   const { api } = useProject(),
     page = useLoad((signal) => open(api, props, signal));
+  const record = useGet('/studies/{study}', { study: props.study });
   return (
     <Workspace
       kind="form"
-      study={page.value?.record}
+      study={page.error ? undefined : record.value}
       title={props.stage.name}
       actions={<DiscussionButton study={props.study} stage={props.stage.id} />}
       lead="Your answers are stored as you type. Complete the form to hand it in."
