@@ -1,10 +1,10 @@
 import { useProject } from '../../api/context';
 import { useGet } from '../../api/query';
 import { ReaderPageDownload } from '../../components/exports/reader-page-download';
-import { FlowDiagram } from '../../components/prisma/flow-diagram';
-import { FlowDownloads } from '../../components/prisma/flow-downloads';
+import { Fold } from '../../ui/fold';
 import { Card, Loaded, Note, Page } from '../../ui/layout';
 import { RenameForm } from '../../ui/rename-form';
+import { SavedDiagram } from './saved-diagram';
 import { SavedManuscript } from './saved-manuscript';
 import { RECOMPUTED, versionFacts } from './wording';
 
@@ -12,7 +12,6 @@ export function VersionPage({ id }: { id: string }) {
   const { api, link, hasRole, archived } = useProject();
   const version = useGet('/versions/{version}', { version: id });
   const project = useGet('', {});
-  const report = useGet('/prisma', {}, { report: id, diagram: true });
   return (
     <Page
       title={version.value?.name ?? 'Version'}
@@ -28,17 +27,9 @@ export function VersionPage({ id }: { id: string }) {
           <>
             {recomputed && <Note>{RECOMPUTED}</Note>}
             <Card>
-              <details open={recomputed || undefined}>
-                <summary>PRISMA diagram</summary>
-                <div class="stack">
-                  <FlowDownloads query={{ report: id }} />
-                  <Loaded from={report}>
-                    {({ flow, diagram = '' }) => (
-                      <FlowDiagram flow={flow} svg={diagram} isOfEarlierRelease={!softwareVersion} />
-                    )}
-                  </Loaded>
-                </div>
-              </details>
+              <Fold summary="PRISMA diagram" startsOpen={recomputed}>
+                <SavedDiagram version={id} isOfEarlierRelease={!softwareVersion} />
+              </Fold>
               <details>
                 <summary>A page for readers</summary>
                 <ReaderPageDownload title={project.value?.name ?? ''} version={{ id, name }} />
