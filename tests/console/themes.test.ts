@@ -95,3 +95,19 @@ story('a colleague’s description is shown before it is replaced', async () => 
   await click(page, 'Replace their text');
   await sees(page.locator('.theme-text'), 'Mine');
 });
+
+story('a long list of statements shows its first fifty, and only those are ticked', async () => {
+  const findings = Array.from({ length: 60 }, (_, at) => `Finding ${at + 10}`);
+  const { review } = await Interviews.of(daemon, [findings]);
+  const page = await open(review.admin, `/projects/${review.project}/analyses`);
+  await click(page, 'Group findings into themes');
+  await page.getByRole('combobox', { name: /^Question/ }).selectOption({ label: 'What the study found' });
+  await page.getByRole('textbox', { name: /^Name/ }).fill('Findings');
+  await click(page, 'Save');
+  await click(page, 'Tick all shown');
+  assert.equal(await page.getByRole('checkbox').count(), 50);
+
+  await click(page, 'Show all 60 statements');
+  assert.equal(await page.getByRole('checkbox', { checked: true }).count(), 50);
+  assert.equal(await page.getByRole('checkbox', { checked: false }).count(), 10);
+});

@@ -3,7 +3,7 @@ import { count } from '../../../rules/format';
 import { Button } from '../../../ui/controls';
 import { Block } from './block';
 import { movedUp, withoutTheme, withTheme, type Grouping, type Statement, type Theme } from './grouping';
-import { StatementList, type Sorting } from './statement-list';
+import { StatementList, useFirstStatements, type Sorting } from './statement-list';
 import { ThemeDialog } from './theme-dialog';
 
 type Props = {
@@ -17,6 +17,7 @@ type Props = {
 export function ThemeBlock({ theme, studyCount, statements, sorting, save }: Props) {
   const [isEditing, setEditing] = useState(false);
   const { grouping, store } = sorting;
+  const listed = useFirstStatements(statements);
   const actions = store && (
     <>
       <Button onClick={() => setEditing(true)}>Describe</Button>
@@ -42,7 +43,7 @@ export function ThemeBlock({ theme, studyCount, statements, sorting, save }: Pro
         {!theme.text && ' · Not described yet'}
       </p>
       {theme.text && <p class="theme-text">{theme.text}</p>}
-      <StatementList statements={statements} sorting={sorting} />
+      <StatementList statements={listed} sorting={sorting} />
       {isEditing && (
         <ThemeDialog
           theme={theme}

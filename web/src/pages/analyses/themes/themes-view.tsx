@@ -7,7 +7,7 @@ import { SynthesisDownloads } from '../syntheses/synthesis-downloads';
 import type { ViewProps } from '../syntheses/kind';
 import { Block } from './block';
 import { matches, withStatements, type Grouping } from './grouping';
-import { StatementList, type Sorting } from './statement-list';
+import { StatementList, useFirstStatements, type Sorting } from './statement-list';
 import { ThemeBlock } from './theme-block';
 import { ThemeToolbar } from './theme-toolbar';
 
@@ -26,10 +26,10 @@ export function ThemesView({ result, update }: ViewProps) {
     store: archived ? undefined : (statement) => save(withStatements(grouping, [statement])),
   };
   const shown = statements.filter((statement) => matches(statement, filter));
-  const waiting = shown.filter(({ grouped }) => !grouped);
-  const aside = shown.filter(({ grouped, themeIds }) => grouped && themeIds.length === 0);
+  const waiting = useFirstStatements(shown.filter(({ grouped }) => !grouped));
+  const aside = useFirstStatements(shown.filter(({ grouped, themeIds }) => grouped && themeIds.length === 0));
   const chosen = statements.filter(({ id }) => ticked.includes(id));
-  const tickWaiting = () => setTicked([...new Set([...ticked, ...waiting.map(({ id }) => id)])]);
+  const tickWaiting = () => setTicked([...new Set([...ticked, ...waiting.shown.map(({ id }) => id)])]);
   return (
     <>
       {studiesNotFinal > 0 && (
@@ -70,7 +70,7 @@ export function ThemesView({ result, update }: ViewProps) {
           save={save}
         />
       ))}
-      {aside.length > 0 && (
+      {aside.shown.length > 0 && (
         <Block title="Set aside">
           <StatementList statements={aside} sorting={sorting} />
         </Block>
