@@ -41,8 +41,19 @@ function classOf(element: SVGElement): string {
     .join(' ');
 }
 
-/** A group that has a `data-row`. Nothing is copied until it is asked for. Only a row of cells has a `label`. */
-export type SvgRow = { index: number; whole: () => ComponentChild[]; text: () => string; label?: () => ComponentChild };
+/** A group that has a `data-row`. Nothing is copied until it is asked for. Only a row of cells has a `brief`. */
+export type SvgRow = {
+  index: number;
+  whole: () => ComponentChild[];
+  /** Its label, and its cells as one invisible text for the browser's search and for screen readers. */
+  brief?: () => ComponentChild[];
+};
+
+function cellsAsText(row: SVGElement, firstCell: Element): ComponentChild {
+  const cells = [...row.querySelectorAll('text')].filter((text) => !row.firstElementChild!.contains(text));
+  const place = { x: firstCell.getAttribute('x')!, y: firstCell.getAttribute('y')!, dy: '1em' };
+  return h('text', { ...place, fill: 'transparent' }, ` ${cells.map(({ textContent }) => textContent).join(' ')}`);
+}
 
 /** `drawRow` replaces each row, from the top of the figure down. */
 export function svgElements(svg: string, drawRow: (row: SvgRow) => ComponentChild) {
@@ -54,9 +65,9 @@ export function svgElements(svg: string, drawRow: (row: SvgRow) => ComponentChil
     const whole = () => [...node.childNodes].map(copy);
     const index = node.getAttribute('data-row');
     if (index) {
-      const label = node.querySelector('[data-part]') ? () => copy(node.firstElementChild!) : undefined;
-      const text = () => [...node.querySelectorAll('text')].map((each) => each.textContent).join(' ');
-      return drawRow({ index: Number(index), whole, text, label });
+      const firstCell = node.querySelector('[data-part] > rect');
+      const brief = firstCell ? () => [copy(node.firstElementChild!), cellsAsText(node, firstCell)] : undefined;
+      return drawRow({ index: Number(index), whole, brief });
     }
     const attributes = [...node.attributes].filter(({ name }) => ATTRIBUTES.test(name));
     const copied = Object.fromEntries(attributes.map(({ name, value }) => [name, value]));

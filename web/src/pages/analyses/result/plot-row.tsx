@@ -5,7 +5,7 @@ type Props = {
   row: SvgRow;
   href: string;
   isCurrent: boolean;
-  /** It has only its label until it nears the screen, takes the focus or is printed. A whole row has some 30 elements. */
+  /** It is brief until it nears the screen or takes the focus. A whole row has some 30 elements. */
   isFar: boolean;
   onClick: (event: MouseEvent) => void;
   /** Its cells were drawn only after it had taken the focus. */
@@ -16,24 +16,23 @@ type Props = {
 export function PlotRow({ row, href, isCurrent, isFar, onClick, onFocusedCells }: Props) {
   const link = useRef<HTMLAnchorElement>(null);
   const [isWanted, setWanted] = useState(false);
-  const label = isFar && !isWanted ? row.label : undefined;
-  const children = useMemo(() => label?.() ?? row.whole(), [row, label]);
+  const brief = isFar && !isWanted ? row.brief : undefined;
+  const children = useMemo(() => brief?.() ?? row.whole(), [row, brief]);
 
   // Not an IntersectionObserver, which would miss a label that is scrolled out sideways.
   useEffect(() => {
-    if (!label) return;
+    if (!brief) return;
     const listening = new AbortController();
     const options = { capture: true, passive: true, signal: listening.signal };
     function drawIfNear() {
       const top = link.current?.getBoundingClientRect().top ?? Infinity;
-      if (top > -innerHeight && top < 2 * innerHeight) setWanted(true);
+      if (top > -innerHeight / 2 && top < 1.5 * innerHeight) setWanted(true);
     }
     drawIfNear();
     addEventListener('scroll', drawIfNear, options);
     addEventListener('resize', drawIfNear, options);
-    addEventListener('beforeprint', () => setWanted(true), options);
     return () => listening.abort();
-  }, [label]);
+  }, [brief]);
   useLayoutEffect(() => {
     if (isWanted && document.activeElement === link.current) onFocusedCells();
   }, [isWanted]);
@@ -44,10 +43,9 @@ export function PlotRow({ row, href, isCurrent, isFar, onClick, onFocusedCells }
       href={href}
       tabindex={-1}
       data-index={row.index}
-      aria-current={isCurrent}
-      aria-label={label && row.text()}
+      aria-current={isCurrent || undefined}
       onClick={onClick}
-      onFocus={label && (() => setWanted(true))}
+      onFocus={brief && (() => setWanted(true))}
     >
       {children}
     </a>

@@ -1,13 +1,14 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { svgElements } from '../../../components/figures/svg';
 import { useQueryState } from '../../../ui/location';
+import { useNeedsWholePage } from '../../../ui/long-lists';
 import { indexOfClicked, numbersOf } from '../sources/numbers';
 import { SourceBar } from '../sources/source-bar';
 import { PlotRow } from './plot-row';
 import { useSourceLink, type Result } from './use-result';
 
-/** More than a large screen shows. */
-const ROWS_AT_ONCE = 60;
+/** A screen's worth. */
+const ROWS_AT_ONCE = 40;
 
 /** `row` is an index into the result's rows, and `number` into that row's numbers. */
 type Chosen = { row: number; number: number };
@@ -66,6 +67,7 @@ export function Plot({ label, svg, result }: { label: string; svg: string; resul
     choose({ row: index, number: indexOfClicked(result.rows[index], { part, value: target.textContent ?? '' }) });
   }
 
+  const isWhole = useNeedsWholePage();
   const figure = useMemo(() => {
     let position = 0;
     return svgElements(svg, (drawn) => (
@@ -73,12 +75,12 @@ export function Plot({ label, svg, result }: { label: string; svg: string; resul
         row={drawn}
         href={sourceLink(result.rows[drawn.index]!)}
         isCurrent={result.rows[drawn.index]!.studyId === study}
-        isFar={position++ >= ROWS_AT_ONCE}
+        isFar={!isWhole && position++ >= ROWS_AT_ONCE}
         onClick={(event) => onClick(event, drawn.index)}
         onFocusedCells={() => choose((same) => same && { ...same })}
       />
     ));
-  }, [svg, result, study]);
+  }, [svg, result, study, isWhole]);
   return (
     <>
       <div
