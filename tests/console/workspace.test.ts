@@ -30,6 +30,43 @@ async function assertPaperFills(page: Page, name: string) {
   await audit(page, `workspace-${name}`);
 }
 
+type Invalidation = { name: string; args: { data?: { reason?: string; selectorPart?: string } } };
+
+/** The names of the elements that Chromium restyles wherever they are, when `change` adds something to the page. */
+async function restyledTags(page: Page, change: () => Promise<unknown>): Promise<Set<string | undefined>> {
+  const browser = page.context().browser()!;
+  await browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline.invalidationTracking'] });
+  await change();
+  const { traceEvents } = JSON.parse(String(await browser.stopTracing())) as { traceEvents: Invalidation[] };
+  const byTag = traceEvents.filter(({ args }) => args.data?.reason === 'Invalidation set matched tagName');
+  return new Set(byTag.map(({ args }) => args.data!.selectorPart));
+}
+
+// Chromium merges the selectors to the right of every :has(), and restyles their matches below any element that has one.
+story('a change in the workspace does not restyle the controls of its form', async () => {
+  const { review, page, add } = await analysedReview();
+  await add({ Baker: {} });
+  await page.goto(`${daemon.api}/app/#/projects/${review.project}/extract/${review.stage}/${review.studies[0]}`);
+  await page.locator('.answer-table input').first().waitFor();
+  const addButton = () =>
+    page.locator('.workspace').evaluate((workspace) => {
+      const button = Object.assign(document.createElement('button'), { className: 'primary' });
+      return workspace.appendChild(button).offsetTop;
+    });
+  const restyled = await restyledTags(page, addButton);
+  assert.ok(restyled.has('main'), 'the trace has the restyled elements');
+  assert.deepEqual([...restyled.intersection(new Set(['input', 'select', 'button', 'label', 'td', 'th']))], []);
+});
+
+story('the viewer that an earlier console loads starts its own worker', async () => {
+  const { page } = await analysedReview();
+  const readText = async (bytes: number[]) => {
+    const { readFirstPages } = await import(new URL('pdf.js', document.baseURI).href);
+    return JSON.stringify(await readFirstPages(new Uint8Array(bytes)));
+  };
+  assert.match(await page.evaluate(readText, [...readFileSync(PDF)]), /Table 1\. Control of asthma.*哮喘/);
+});
+
 story('the paper has the height of the window in screening, extraction, comparison and sources', async () => {
   const { review, page, add, addMisread } = await analysedReview();
   await addMisread('Abbott');

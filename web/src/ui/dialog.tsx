@@ -6,6 +6,7 @@ import { hasUnsavedInput } from './unsaved';
 type Props = {
   title: string;
   role?: 'alertdialog';
+  class?: string;
   /** It holds unsaved work other than typed text, which is noticed without this. */
   isUnsaved?: boolean;
   /** `result` is the value of the button that submitted a `method="dialog"` form, or else empty. */
@@ -14,7 +15,7 @@ type Props = {
 };
 
 /** Open for as long as it is rendered. Escape asks before it discards unsaved input. */
-export function Dialog({ title, role, isUnsaved, onClose, children }: Props) {
+export function Dialog({ title, role, class: className, isUnsaved, onClose, children }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current?.showModal(), []);
   async function cancel(event: Event) {
@@ -32,6 +33,7 @@ export function Dialog({ title, role, isUnsaved, onClose, children }: Props) {
     <dialog
       ref={dialog}
       role={role}
+      class={className}
       aria-label={title}
       onClose={(event) => onClose(event.currentTarget.returnValue)}
       onCancel={cancel}

@@ -2,8 +2,7 @@
 import { useId } from 'preact/hooks';
 import { Choice } from '../../ui/controls';
 import { toggled } from '../../rules/format';
-import { judgesBias } from '../../rules/outcome-table';
-import { fitsOneRow, Judgements } from './appraisal/judgements';
+import { isJudgementRow, Judgements } from './appraisal/judgements';
 import { NumberInput, type NumberBox } from './number-input';
 import { NOT_REPORTED, numericValue } from './table/cells';
 import type { Option, Question, Value } from '../../rules/tree';
@@ -130,7 +129,7 @@ export function Input(props: Props) {
     case 'choice':
       if (props.compact && props.question.measures === 'control' && typeof props.value === 'boolean')
         return <Tick {...props} />;
-      if (!props.compact && judgesBias(props.question) && fitsOneRow(props.options)) return <Judgements {...props} />;
+      if (!props.compact && isJudgementRow(props.question, props.options)) return <Judgements {...props} />;
       return props.compact ? <Dropdown {...props} /> : <One {...props} />;
     case 'integer':
     case 'decimal':

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import { AnswerField } from './answer-field';
+import { isJudgementRow } from './appraisal/judgements';
 import type { NodeProps } from './editor';
 import { Elements } from './elements';
 import { Messages } from './messages';
@@ -38,6 +39,7 @@ export function QuestionBlock({ node, editor, compact, isReason, hidesHeading, c
   const key = keyOf(placeOf(node));
   useTopic(form, key);
   const invalid = editor.errorsAt(key).length > 0;
+  const isJudgement = !compact && isJudgementRow(question, form.tree.options(question));
   const section = !hidesHeading && <SectionHeading node={node} editor={editor} />;
   const List = isArmList(form.tree, question) ? Arms : nestsByOutcome(form.tree, question) ? Outcomes : Elements;
   if (readOnly && node.elements.length === 0)
@@ -55,7 +57,7 @@ export function QuestionBlock({ node, editor, compact, isReason, hidesHeading, c
     <>
       {section}
       <div
-        class={`question ${invalid ? 'invalid' : ''} ${compact ? 'compact' : ''} ${isReason ? 'reason' : ''} ${answer ? 'answered' : ''}`}
+        class={`question ${invalid ? 'invalid' : ''} ${compact ? 'compact' : ''} ${isReason ? 'reason' : ''} ${answer ? 'answered' : ''} ${isJudgement ? 'judgement' : ''}`}
         role="group"
         aria-label={question.label}
         aria-describedby={id}

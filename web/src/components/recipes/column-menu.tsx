@@ -101,7 +101,7 @@ export function ColumnMenu({ column, question, onOtherMeaning, onClose, ...editi
           />
         )}
       </div>
-      <div class="segments">
+      <div class={showsAll ? 'segments beside-all' : 'segments'}>
         {[...new Set([...likely, ...slots])].map(slotButton)}
         <button type="button" aria-pressed={isDescription} onClick={() => chooseOther('characteristic')}>
           Description

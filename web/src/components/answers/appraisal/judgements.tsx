@@ -1,7 +1,8 @@
 // A judgement in one click. They are radio buttons, so the arrow keys judge too.
 import { useId, useRef, useState } from 'preact/hooks';
 import { countsAs, type Judgement } from '../../../rules/appraisal';
-import type { Option, Value } from '../../../rules/tree';
+import { judgesBias } from '../../../rules/outcome-table';
+import type { Option, Question, Value } from '../../../rules/tree';
 import { Icon, type IconName } from '../../../ui/icon';
 import type { Tone } from '../../../ui/layout';
 
@@ -18,7 +19,12 @@ const MOST_CHARACTERS = 70;
 
 const lengthOf = (options: Option[]) => options.reduce((sum, { label }) => sum + label.length, 0);
 
-export const fitsOneRow = (options: Option[]): boolean => options.length > 0 && lengthOf(options) <= MOST_CHARACTERS;
+/** Whether the question's options are a row of judgements, outside a table. */
+export const isJudgementRow = (question: Question, options: Option[]): boolean =>
+  ['boolean', 'choice'].includes(question.kind) &&
+  judgesBias(question) &&
+  options.length > 0 &&
+  lengthOf(options) <= MOST_CHARACTERS;
 
 const isRare = (option: Option) => ['noInformation', 'notApplicable'].includes(countsAs(option)!);
 /** In characters. A longer row leaves no room for the domain's name. */

@@ -68,7 +68,7 @@ export function GridDialog({ form, source, onClose }: Props) {
   }
 
   return (
-    <Dialog title="Check what the table means" isUnsaved={state.isCorrected} onClose={close}>
+    <Dialog class="grid-dialog" title="Check what the table means" isUnsaved={state.isCorrected} onClose={close}>
       <div class="grid-body">
         {paper && <GridPicture paper={paper} marked={question?.entry.cell ?? pointed} />}
         <div class="grid-side">
