@@ -4,6 +4,7 @@
 #include "evidenced/base/sha256.h"
 
 #include <assert.h>
+#include <endian.h>
 
 enum { MOST_PARTS = 15, VERSION_DERIVED = 8, VERSION_RANDOM = 4 };
 
@@ -52,7 +53,12 @@ struct evd_text evd_uuid_text(evd_uuid uuid, struct evd_arena *arena) {
     return evd_text_copy(arena, evd_text_from(text));
 }
 
+/* Searches and sorts call it often, and the first half nearly always decides. */
 int evd_uuid_compare(evd_uuid a, evd_uuid b) {
+    uint64_t left, right;
+    memcpy(&left, a.bytes, sizeof left);
+    memcpy(&right, b.bytes, sizeof right);
+    if (left != right) return be64toh(left) < be64toh(right) ? -1 : 1;
     return memcmp(a.bytes, b.bytes, sizeof a.bytes);
 }
 

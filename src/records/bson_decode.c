@@ -1,9 +1,10 @@
 /*
- * BSON → struct, by libbson's iterator. Nothing here trusts the bytes: a bound that does not hold is corrupt.
+ * BSON → struct. Nothing here trusts the bytes: a bound that does not hold is corrupt.
  */
 #include "evidenced/base/arena.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/dictionary.h"
+#include "evidenced/store/bson_walk.h"
 #include "records/bson_private.h"
 
 #include <assert.h>
@@ -13,110 +14,105 @@ struct decoding {
     bool met_unknown_name;
 };
 
-static bool decode_document(struct decoding *decoding, const struct evd_type *type, bson_iter_t *iter, void *to);
+static bool decode_document(struct decoding *decoding, const struct evd_type *type, const uint8_t *bson,
+                            size_t size_bytes, void *to);
 
-static bool read_text(const bson_iter_t *iter, uint32_t max_bytes, struct evd_text *ret_text) {
-    uint32_t size_bytes = 0;
-    if (!BSON_ITER_HOLDS_UTF8(iter)) return false;
-    const char *bytes = bson_iter_utf8(iter, &size_bytes);
-    struct evd_text text = {bytes, size_bytes};
-    if (size_bytes > max_bytes || !evd_text_is_utf8(text)) return false;
+static bool read_text(const struct evd_bson_element *element, uint32_t max_bytes, struct evd_text *ret_text) {
+    if (element->type != BSON_TYPE_UTF8) return false;
+    const struct evd_text text = {(const char *)element->value + EVD_BSON_LENGTH_BYTES,
+                                  element->value_bytes - EVD_BSON_LENGTH_BYTES - 1};
+    if (text.size_bytes > max_bytes || !evd_text_is_utf8(text)) return false;
     *ret_text = text;
     return true;
 }
 
-static bool read_binary(const bson_iter_t *iter, bson_subtype_t wanted, uint32_t max_bytes,
+static bool read_binary(const struct evd_bson_element *element, bson_subtype_t wanted, uint32_t max_bytes,
                         struct evd_text *ret_bytes) {
-    bson_subtype_t subtype;
-    uint32_t size_bytes = 0;
-    const uint8_t *bytes = NULL;
-    if (!BSON_ITER_HOLDS_BINARY(iter)) return false;
-    bson_iter_binary(iter, &subtype, &size_bytes, &bytes);
-    if (subtype != wanted || size_bytes > max_bytes || bytes == NULL) return false;
-    *ret_bytes = (struct evd_text){(const char *)bytes, size_bytes};
+    enum { HEAD_BYTES = EVD_BSON_LENGTH_BYTES + 1 };
+    if (element->type != BSON_TYPE_BINARY || element->value[EVD_BSON_LENGTH_BYTES] != wanted) return false;
+    if (element->value_bytes - HEAD_BYTES > max_bytes) return false;
+    *ret_bytes = (struct evd_text){(const char *)element->value + HEAD_BYTES, element->value_bytes - HEAD_BYTES};
     return true;
 }
 
-static bool read_uuid(const bson_iter_t *iter, evd_uuid *ret_uuid) {
+static bool read_uuid(const struct evd_bson_element *element, evd_uuid *ret_uuid) {
     struct evd_text bytes;
-    if (!read_binary(iter, BSON_SUBTYPE_UUID, sizeof *ret_uuid, &bytes)) return false;
+    if (!read_binary(element, BSON_SUBTYPE_UUID, sizeof *ret_uuid, &bytes)) return false;
     if (bytes.size_bytes != sizeof *ret_uuid) return false;
     memcpy(ret_uuid, bytes.bytes, sizeof *ret_uuid);
     return true;
 }
 
-/* libbson looks at the end of the outermost document only: inside, what follows the last element would be dropped. */
-static bool open_inner(const bson_iter_t *iter, bson_iter_t *ret_first) {
-    enum { EMPTY_BYTES = 5 };
-    if (!bson_iter_recurse(iter, ret_first)) return false;
-    return ret_first->len >= EMPTY_BYTES && ret_first->raw[ret_first->len - 1] == 0;
-}
-
 /* Opens an array and counts its elements, at most `max`. */
-static bool open_array(const bson_iter_t *iter, uint32_t max, bson_iter_t *ret_first, size_t *ret_count) {
-    bson_iter_t count_iter;
+static bool open_array(const struct evd_bson_element *array, uint32_t max, struct evd_bson_walk *ret_walk,
+                       size_t *ret_count) {
+    struct evd_bson_walk first;
     size_t count = 0;
-    if (!BSON_ITER_HOLDS_ARRAY(iter)) return false;
-    if (!open_inner(iter, &count_iter)) return false;
-    while (bson_iter_next(&count_iter))
+    if (array->type != BSON_TYPE_ARRAY || !evd_bson_walk_init(&first, array->value, array->value_bytes)) return false;
+    struct evd_bson_walk walk = first;
+    for (struct evd_bson_element item; evd_bson_walk_next(&walk, &item);)
         if (++count > max) return false;
-    if (count_iter.err_off != 0) return false;
+    if (!evd_bson_walk_is_complete(&walk)) return false;
+    *ret_walk = first;
     *ret_count = count;
-    return open_inner(iter, ret_first);
+    return true;
 }
 
-static bool read_texts(struct decoding *decoding, const bson_iter_t *iter, uint32_t max, uint32_t max_bytes,
-                       struct evd_texts *ret_texts) {
-    bson_iter_t element;
+static bool read_texts(struct decoding *decoding, const struct evd_bson_element *array, uint32_t max,
+                       uint32_t max_bytes, struct evd_texts *ret_texts) {
+    struct evd_bson_walk walk;
+    struct evd_bson_element item;
     size_t count;
-    if (!open_array(iter, max, &element, &count)) return false;
+    if (!open_array(array, max, &walk, &count)) return false;
     struct evd_text *items = EVD_NEW_ARRAY(decoding->arena, struct evd_text, count);
     for (size_t i = 0; i < count; i++)
-        if (!bson_iter_next(&element) || !read_text(&element, max_bytes, &items[i])) return false;
+        if (!evd_bson_walk_next(&walk, &item) || !read_text(&item, max_bytes, &items[i])) return false;
     *ret_texts = (struct evd_texts){items, count};
     return true;
 }
 
-static bool read_uuids(struct decoding *decoding, const bson_iter_t *iter, uint32_t max, struct evd_list *ret_list) {
-    bson_iter_t element;
+static bool read_uuids(struct decoding *decoding, const struct evd_bson_element *array, uint32_t max,
+                       struct evd_list *ret_list) {
+    struct evd_bson_walk walk;
+    struct evd_bson_element item;
     size_t count;
-    if (!open_array(iter, max, &element, &count)) return false;
+    if (!open_array(array, max, &walk, &count)) return false;
     evd_uuid *items = EVD_NEW_ARRAY(decoding->arena, evd_uuid, count);
     for (size_t i = 0; i < count; i++)
-        if (!bson_iter_next(&element) || !read_uuid(&element, &items[i])) return false;
+        if (!evd_bson_walk_next(&walk, &item) || !read_uuid(&item, &items[i])) return false;
     *ret_list = (struct evd_list){items, count};
     return true;
 }
 
-static bool read_list(struct decoding *decoding, const struct evd_type *of, const bson_iter_t *iter, uint32_t max,
-                      struct evd_list *ret_list) {
-    bson_iter_t element, inner;
+static bool read_list(struct decoding *decoding, const struct evd_type *of, const struct evd_bson_element *array,
+                      uint32_t max, struct evd_list *ret_list) {
+    struct evd_bson_walk walk;
+    struct evd_bson_element item;
     size_t count;
-    if (!open_array(iter, max, &element, &count)) return false;
+    if (!open_array(array, max, &walk, &count)) return false;
     uint8_t *items = evd_arena_alloc_array(decoding->arena, count, of->size_bytes);
     for (size_t i = 0; i < count; i++) {
-        if (!bson_iter_next(&element) || !BSON_ITER_HOLDS_DOCUMENT(&element)) return false;
-        if (!open_inner(&element, &inner)) return false;
-        if (!decode_document(decoding, of, &inner, items + i * of->size_bytes)) return false;
+        if (!evd_bson_walk_next(&walk, &item) || item.type != BSON_TYPE_DOCUMENT) return false;
+        if (!decode_document(decoding, of, item.value, item.value_bytes, items + i * of->size_bytes)) return false;
     }
     *ret_list = (struct evd_list){items, count};
     return true;
 }
 
-static bool read_nest(struct decoding *decoding, const struct evd_field *field, const bson_iter_t *iter, void **ret) {
-    bson_iter_t inner;
-    if (!BSON_ITER_HOLDS_DOCUMENT(iter) || !open_inner(iter, &inner)) return false;
+static bool read_nest(struct decoding *decoding, const struct evd_field *field, const struct evd_bson_element *element,
+                      void **ret) {
+    if (element->type != BSON_TYPE_DOCUMENT) return false;
     void *nest = evd_arena_alloc(decoding->arena, field->of->size_bytes);
-    if (!decode_document(decoding, field->of, &inner, nest)) return false;
+    if (!decode_document(decoding, field->of, element->value, element->value_bytes, nest)) return false;
     *ret = nest;
     return true;
 }
 
-static bool read_name(struct decoding *decoding, const struct evd_field *field, const bson_iter_t *iter,
+static bool read_name(struct decoding *decoding, const struct evd_field *field, const struct evd_bson_element *element,
                       struct evd_name *ret_name) {
     enum { MOST_NAME_BYTES = 200 };
     struct evd_text text;
-    if (!read_text(iter, MOST_NAME_BYTES, &text)) return false;
+    if (!read_text(element, MOST_NAME_BYTES, &text)) return false;
     ret_name->value = evd_names_find(field->names, text);
     if (ret_name->value == 0) {
         ret_name->text = text;
@@ -125,68 +121,74 @@ static bool read_name(struct decoding *decoding, const struct evd_field *field, 
     return true;
 }
 
-static bool read_number(const bson_iter_t *iter, int64_t *ret_number) {
-    if (!BSON_ITER_HOLDS_INT64(iter) && !BSON_ITER_HOLDS_INT32(iter)) return false;
-    *ret_number = bson_iter_as_int64(iter);
+static bool read_number(const struct evd_bson_element *element, int64_t *ret_number) {
+    if (element->type != BSON_TYPE_INT64 && element->type != BSON_TYPE_INT32) return false;
+    *ret_number =
+        element->type == BSON_TYPE_INT64 ? evd_bson_i64(element->value) : (int32_t)evd_bson_u32(element->value);
     return true;
 }
 
-static bool read_points(struct decoding *decoding, const bson_iter_t *iter, struct evd_answer_points *ret_points) {
+static bool read_points(struct decoding *decoding, const struct evd_bson_element *element,
+                        struct evd_answer_points *ret_points) {
     struct evd_list list;
-    if (!read_list(decoding, &evd_type_answer_point, iter, EVD_ANSWER_POINTS_MOST, &list)) return false;
+    if (!read_list(decoding, &evd_type_answer_point, element, EVD_ANSWER_POINTS_MOST, &list)) return false;
     *ret_points = (struct evd_answer_points){list.items, list.count};
     return true;
 }
 
 /* A list that begins with a document is one of points. */
-static bool begins_with_point(const bson_iter_t *iter) {
-    bson_iter_t first;
-    if (!BSON_ITER_HOLDS_ARRAY(iter) || !open_inner(iter, &first)) return false;
-    return bson_iter_next(&first) && BSON_ITER_HOLDS_DOCUMENT(&first);
+static bool begins_with_point(const struct evd_bson_element *element) {
+    struct evd_bson_walk walk;
+    struct evd_bson_element first;
+    if (element->type != BSON_TYPE_ARRAY || !evd_bson_walk_init(&walk, element->value, element->value_bytes))
+        return false;
+    return evd_bson_walk_next(&walk, &first) && first.type == BSON_TYPE_DOCUMENT;
 }
 
-static bool read_value(struct decoding *decoding, const bson_iter_t *iter, struct evd_answer_value *ret_value) {
-    if (BSON_ITER_HOLDS_UTF8(iter)) {
+static bool read_value(struct decoding *decoding, const struct evd_bson_element *element,
+                       struct evd_answer_value *ret_value) {
+    if (element->type == BSON_TYPE_UTF8) {
         ret_value->kind = EVD_ANSWER_TEXT;
-        return read_text(iter, EVD_ANSWER_TEXT_BYTES, &ret_value->text);
+        return read_text(element, EVD_ANSWER_TEXT_BYTES, &ret_value->text);
     }
-    if (read_number(iter, &ret_value->integer)) {
+    if (read_number(element, &ret_value->integer)) {
         ret_value->kind = EVD_ANSWER_INTEGER;
         return true;
     }
-    if (BSON_ITER_HOLDS_BOOL(iter)) {
-        *ret_value = (struct evd_answer_value){.kind = EVD_ANSWER_BOOLEAN, .boolean = bson_iter_bool(iter)};
+    if (element->type == BSON_TYPE_BOOL) {
+        *ret_value = (struct evd_answer_value){.kind = EVD_ANSWER_BOOLEAN, .boolean = element->value[0] != 0};
         return true;
     }
-    if (begins_with_point(iter)) {
+    if (begins_with_point(element)) {
         ret_value->kind = EVD_ANSWER_POINTS;
-        return read_points(decoding, iter, &ret_value->points);
+        return read_points(decoding, element, &ret_value->points);
     }
     ret_value->kind = EVD_ANSWER_TEXTS;
-    return read_texts(decoding, iter, EVD_ANSWER_TEXTS_MOST, EVD_ANSWER_TEXT_BYTES, &ret_value->texts);
+    return read_texts(decoding, element, EVD_ANSWER_TEXTS_MOST, EVD_ANSWER_TEXT_BYTES, &ret_value->texts);
 }
 
-static bool read_field(struct decoding *decoding, const struct evd_field *field, const bson_iter_t *iter, void *to) {
+static bool read_field(struct decoding *decoding, const struct evd_field *field, const struct evd_bson_element *element,
+                       void *to) {
     switch (field->kind) {
-    case EVD_KIND_UUID: return read_uuid(iter, to);
+    case EVD_KIND_UUID: return read_uuid(element, to);
     case EVD_KIND_BOOLEAN:
-        if (!BSON_ITER_HOLDS_BOOL(iter)) return false;
-        *(bool *)to = bson_iter_bool(iter);
+        if (element->type != BSON_TYPE_BOOL) return false;
+        *(bool *)to = element->value[0] != 0;
         return true;
     case EVD_KIND_STAMP:
-    case EVD_KIND_NUMBER: return read_number(iter, to);
+    case EVD_KIND_NUMBER: return read_number(element, to);
     case EVD_KIND_TIME:
-        if (!BSON_ITER_HOLDS_DATE_TIME(iter)) return false;
-        *(int64_t *)to = bson_iter_date_time(iter);
+        if (element->type != BSON_TYPE_DATE_TIME) return false;
+        *(int64_t *)to = evd_bson_i64(element->value);
         return true;
-    case EVD_KIND_STRING: return read_text(iter, field->max, to);
-    case EVD_KIND_BYTES: return read_binary(iter, BSON_SUBTYPE_BINARY, field->max, to);
-    case EVD_KIND_ENUM: return read_name(decoding, field, iter, to);
-    case EVD_KIND_NEST: return read_nest(decoding, field, iter, to);
-    case EVD_KIND_LIST: return read_list(decoding, field->of, iter, field->max, to);
-    case EVD_KIND_STRINGS: return read_texts(decoding, iter, field->max, field->max_bytes, to);
-    case EVD_KIND_UUIDS: return read_uuids(decoding, iter, field->max, to);
-    case EVD_KIND_VALUE: return read_value(decoding, iter, to);
+    case EVD_KIND_STRING: return read_text(element, field->max, to);
+    case EVD_KIND_BYTES: return read_binary(element, BSON_SUBTYPE_BINARY, field->max, to);
+    case EVD_KIND_ENUM: return read_name(decoding, field, element, to);
+    case EVD_KIND_NEST: return read_nest(decoding, field, element, to);
+    case EVD_KIND_LIST: return read_list(decoding, field->of, element, field->max, to);
+    case EVD_KIND_STRINGS: return read_texts(decoding, element, field->max, field->max_bytes, to);
+    case EVD_KIND_UUIDS: return read_uuids(decoding, element, field->max, to);
+    case EVD_KIND_VALUE: return read_value(decoding, element, to);
     case EVD_KIND_MEMBERS: return false;
     }
     return false;
@@ -205,10 +207,10 @@ static const struct evd_field *find_field(const struct evd_type *type, const cha
     return NULL;
 }
 
-static struct evd_unknown_part *keep_unknown(struct decoding *decoding, const bson_iter_t *iter,
+static struct evd_unknown_part *keep_unknown(struct decoding *decoding, const struct evd_bson_element *element,
                                              struct evd_unknown_part *last, struct evd_unknown *unknown) {
-    const uint8_t *bytes = iter->raw + iter->off;
-    size_t size_bytes = iter->next_off - iter->off;
+    const uint8_t *bytes = (const uint8_t *)element->key.bytes - 1; /* from its type */
+    size_t size_bytes = (size_t)(element->value - bytes) + element->value_bytes;
     if (last != NULL && last->bytes + last->size_bytes == bytes) {
         last->size_bytes += size_bytes;
         return last;
@@ -224,30 +226,31 @@ static struct evd_unknown_part *keep_unknown(struct decoding *decoding, const bs
 
 enum { MOST_FIELDS = 128 };
 
-static bool decode_document(struct decoding *decoding, const struct evd_type *type, bson_iter_t *iter, void *to) {
+static bool decode_document(struct decoding *decoding, const struct evd_type *type, const uint8_t *bson,
+                            size_t size_bytes, void *to) {
+    struct evd_bson_walk walk;
+    if (!evd_bson_walk_init(&walk, bson, size_bytes)) return false;
     struct evd_unknown *unknown = (void *)((uint8_t *)to + type->unknown_offset);
     struct evd_unknown_part *last = NULL;
     bool seen[MOST_FIELDS] = {0}; /* a key that comes twice is corrupt: the store's indexes would read the other one */
     size_t guess = 0;
     assert(type->field_count <= MOST_FIELDS);
-    while (bson_iter_next(iter)) {
-        const struct evd_field *field = find_field(type, bson_iter_key_unsafe(iter), &guess);
+    for (struct evd_bson_element element; evd_bson_walk_next(&walk, &element);) {
+        const struct evd_field *field = find_field(type, element.key.bytes, &guess);
         if (field == NULL) {
-            last = keep_unknown(decoding, iter, last, unknown);
+            last = keep_unknown(decoding, &element, last, unknown);
             continue;
         }
-        if (seen[field - type->fields] || !read_field(decoding, field, iter, (uint8_t *)to + field->offset))
+        if (seen[field - type->fields] || !read_field(decoding, field, &element, (uint8_t *)to + field->offset))
             return false;
         seen[field - type->fields] = true;
     }
-    return iter->err_off == 0;
+    return evd_bson_walk_is_complete(&walk);
 }
 
 enum evd_decoded evd_bson_decode(const struct evd_type *type, const uint8_t *bson, size_t size_bytes,
                                  struct evd_arena *arena, void *ret_struct) {
     struct decoding decoding = {.arena = arena};
-    bson_iter_t iter;
-    if (!bson_iter_init_from_data(&iter, bson, size_bytes)) return EVD_DECODED_CORRUPT;
-    if (!decode_document(&decoding, type, &iter, ret_struct)) return EVD_DECODED_CORRUPT;
+    if (!decode_document(&decoding, type, bson, size_bytes, ret_struct)) return EVD_DECODED_CORRUPT;
     return decoding.met_unknown_name ? EVD_DECODED_UNKNOWN_NAME : EVD_DECODED;
 }

@@ -1,8 +1,14 @@
 #include "evidenced/records/dictionary.h"
 
+/* Most names differ in their first letter, which spares measuring them. */
+static bool is_name(const char *name, struct evd_text text) {
+    if (name != NULL && text.size_bytes > 0 && name[0] != text.bytes[0]) return false;
+    return evd_text_equal(evd_text_from(name), text);
+}
+
 int evd_names_find(const struct evd_names *names, struct evd_text text) {
     for (size_t value = 1; value < names->count; value++)
-        if (evd_text_equal(evd_text_from(names->names[value]), text)) return (int)value;
+        if (is_name(names->names[value], text)) return (int)value;
     return 0;
 }
 

@@ -1,20 +1,17 @@
 #include "document.h"
 
-#include <bson/bson.h>
-#include <string.h>
+#include "evidenced/store/bson_walk.h"
 
 bool evd_document_image(const uint8_t *bytes, size_t size_bytes, struct evd_image *ret_image) {
-    bson_t document;
-    bson_iter_t iter;
+    struct evd_bson_walk walk;
     struct evd_image image = {.bson = bytes, .size_bytes = (uint32_t)size_bytes};
-    if (size_bytes > UINT32_MAX || !bson_init_static(&document, bytes, size_bytes)) return false;
-    if (!bson_iter_init(&iter, &document)) return false;
-    while (bson_iter_next(&iter)) {
-        if (strcmp(bson_iter_key(&iter), "version") != 0) continue;
-        if (!BSON_ITER_HOLDS_INT64(&iter)) return false;
-        image.version = bson_iter_int64(&iter);
+    if (!evd_bson_walk_init(&walk, bytes, size_bytes)) return false;
+    for (struct evd_bson_element element; evd_bson_walk_next(&walk, &element);) {
+        if (element.key.size_bytes != strlen("version") || strcmp(element.key.bytes, "version") != 0) continue;
+        if (element.type != BSON_TYPE_INT64) return false;
+        image.version = evd_bson_i64(element.value);
     }
-    if (iter.err_off != 0) return false;
+    if (!evd_bson_walk_is_complete(&walk)) return false;
     *ret_image = image;
     return true;
 }

@@ -4,6 +4,7 @@
 #include "../../support/test.h"
 #include "elements.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/store/bson_walk.h"
 #include "fixture.h"
 #include "records/bson_private.h"
 #include "specimen.h"
@@ -502,10 +503,43 @@ START_TEST(a_full_arena_ends_the_attempt_at_every_allocation) {
 }
 END_TEST
 
-EVD_TEST_MAIN("records: what the BSON codec refuses", a_known_key_of_another_type_is_corrupt,
-              an_element_of_another_type_in_a_list_is_corrupt, what_is_corrupt_inside_makes_the_whole_corrupt,
-              a_known_key_that_comes_twice_is_corrupt, every_bound_holds_and_one_more_is_corrupt,
-              a_series_is_bounded_and_holds_points_alone, a_uuid_has_sixteen_bytes, a_damaged_frame_is_corrupt,
-              damage_inside_is_corrupt, a_truncated_document_is_corrupt_at_every_length,
-              a_document_cut_within_does_no_harm, a_changed_byte_does_no_harm,
-              a_full_arena_ends_the_attempt_at_every_allocation)
+static void assert_walks_as_libbson(const uint8_t *bytes, size_t size_bytes) {
+    struct evd_bson_walk walk;
+    struct evd_bson_element element;
+    bson_iter_t iter;
+    const bool is_framed = bson_iter_init_from_data(&iter, bytes, size_bytes);
+    bool is_same = evd_bson_walk_init(&walk, bytes, size_bytes) == is_framed;
+    while (is_same && is_framed && bson_iter_next(&iter))
+        is_same = evd_bson_walk_next(&walk, &element) && walk.next == bytes + iter.next_off;
+    if (is_same && is_framed)
+        is_same = !evd_bson_walk_next(&walk, &element) && evd_bson_walk_is_complete(&walk) == (iter.err_off == 0);
+    if (!is_same) ck_abort_msg("they differ at byte %td", walk.next - bytes);
+}
+
+START_TEST(the_walk_accepts_what_libbson_accepts_whichever_byte_changes) {
+    const uint8_t id[16] = {1};
+    bson_t *whole = BCON_NEW("text", "hi", "id", BCON_BIN(BSON_SUBTYPE_UUID, id, sizeof id), "none",
+                             BCON_BIN(BSON_SUBTYPE_BINARY, id, 0), "number", BCON_INT64(1), "small", BCON_INT32(1),
+                             "real", BCON_DOUBLE(1), "null", BCON_NULL, "pattern", BCON_REGEX("a", "i"), "list", "[",
+                             "a", "]", "nest", "{", "}", "time", BCON_DATE_TIME(1), "flag", BCON_BOOL(true));
+    arena_renew();
+    uint8_t *bytes = evd_arena_copy(&arena, bson_get_data(whole), whole->len);
+    for (size_t at = 0; at < whole->len; at++) {
+        for (unsigned value = 0; value <= UINT8_MAX; value++) {
+            bytes[at] = (uint8_t)value;
+            assert_walks_as_libbson(bytes, whole->len);
+        }
+        bytes[at] = bson_get_data(whole)[at];
+    }
+    bson_destroy(whole);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("records: what the BSON codec refuses", the_walk_accepts_what_libbson_accepts_whichever_byte_changes,
+              a_known_key_of_another_type_is_corrupt, an_element_of_another_type_in_a_list_is_corrupt,
+              what_is_corrupt_inside_makes_the_whole_corrupt, a_known_key_that_comes_twice_is_corrupt,
+              every_bound_holds_and_one_more_is_corrupt, a_series_is_bounded_and_holds_points_alone,
+              a_uuid_has_sixteen_bytes, a_damaged_frame_is_corrupt, damage_inside_is_corrupt,
+              a_truncated_document_is_corrupt_at_every_length, a_document_cut_within_does_no_harm,
+              a_changed_byte_does_no_harm, a_full_arena_ends_the_attempt_at_every_allocation)
