@@ -22,20 +22,20 @@ enum {
 static_assert((int)EVD_INDEX_KEY_BYTES <= (int)EVD_AUDIT_CURSOR_BYTES, "the cursor holds any key");
 
 struct page {
-    const struct evd_session *session;
+    struct evd_session *session;
     struct evd_index_audit *audit;
     const struct evd_catalogue *catalogue;
     evd_uuid project;
     const struct evd_index *index;
     struct evd_entries entries;
     size_t items;
-    bool out_of_memory;
+    enum evd_store_status status;
     char *error; /* from RocksDB */
 };
 
 static bool may_continue(const struct page *page) {
     return page->items < PAGE_ITEMS && page->audit->mismatch_count < EVD_AUDIT_MISMATCHES && page->error == NULL &&
-           !page->out_of_memory;
+           page->status == EVD_STORE_OK;
 }
 
 /* Returns a copy of the stored value, which the caller frees, or NULL. */
@@ -53,7 +53,7 @@ static char *get_record(struct page *page, const struct evd_key *key, size_t *re
 
 static bool collect(struct page *page, const struct evd_key *key, const char *document, size_t size_bytes) {
     enum evd_entries_status status = evd_entries_of_index(&page->entries, page->index, key, document, size_bytes);
-    page->out_of_memory = status == EVD_ENTRIES_NO_MEMORY;
+    if (status == EVD_ENTRIES_NO_MEMORY) page->status = EVD_STORE_UNAVAILABLE;
     return status == EVD_ENTRIES_OK;
 }
 
@@ -149,13 +149,12 @@ static void list_records(struct page *page) {
     rocksdb_iter_destroy(at);
 }
 
-/* Checks the next listed record against each index of its collection, as far as the page allows. */
-static void check_record(struct page *page) {
+/* Checks the next listed record against each index of its collection, as far as the page allows. `value` is NULL if it
+ * was deleted since it was listed. */
+static void check_record(struct page *page, struct evd_key key, const rocksdb_pinnableslice_t *value) {
     struct evd_index_audit *audit = page->audit;
-    const struct evd_audit_key *listed = &audit->keys[audit->next_key];
-    const struct evd_key key = {.project = page->project, .id = listed->id, .in = listed->in};
     size_t size_bytes = 0;
-    char *document = get_record(page, &key, &size_bytes); /* NULL: deleted since it was listed */
+    const char *document = value == NULL ? NULL : rocksdb_pinnableslice_value(value, &size_bytes);
     for (; audit->next_index < page->catalogue->index_count && may_continue(page); audit->next_index++) {
         page->index = &page->catalogue->indexes[audit->next_index];
         if (page->index->on != key.in || !is_in_round(audit, page->index)) continue;
@@ -166,10 +165,24 @@ static void check_record(struct page *page) {
         else if (!record_has_entries(page, &key, document, size_bytes))
             note_mismatch(page, key.id, true);
     }
-    rocksdb_free(document);
     if (audit->next_index < page->catalogue->index_count) return;
     audit->next_index = 0;
     audit->next_key++;
+}
+
+/* The keys are listed in order, so those of a batch share their blocks. */
+static void check_batch(struct page *page) {
+    const struct evd_index_audit *audit = page->audit;
+    struct evd_key keys[EVD_SESSION_BATCH];
+    size_t count = 0;
+    for (; count < EVD_SESSION_BATCH && audit->next_key + count < audit->key_count; count++) {
+        const struct evd_audit_key *listed = &audit->keys[audit->next_key + count];
+        keys[count] = (struct evd_key){.project = page->project, .id = listed->id, .in = listed->in};
+    }
+    page->status = evd_session_pin(page->session, keys, count).status;
+    for (size_t i = 0; i < count && may_continue(page); i++)
+        check_record(page, keys[i], page->session->pinned[i]);
+    evd_session_unpin(page->session);
 }
 
 /* Checks one page of records. Keys are listed only at the start of a page, because a retry from a copy of the audit
@@ -178,7 +191,7 @@ static void check_records(struct page *page) {
     struct evd_index_audit *audit = page->audit;
     if (audit->next_key == audit->key_count) list_records(page);
     while (audit->next_key < audit->key_count && may_continue(page))
-        check_record(page);
+        check_batch(page);
     if (audit->next_key == audit->key_count && audit->cursor_bytes == 0) audit->pass++;
 }
 
@@ -234,7 +247,11 @@ static void end_round(struct evd_index_audit *audit) {
 struct evd_store_result evd_embedded_audit_indexes(struct evd_txn *txn, evd_uuid project,
                                                    struct evd_index_audit *audit) {
     struct evd_session *session = &((struct evd_embedded_txn *)txn)->session;
-    struct page page = {.session = session, .audit = audit, .catalogue = txn->store->catalogue, .project = project};
+    struct page page = {.session = session,
+                        .audit = audit,
+                        .catalogue = txn->store->catalogue,
+                        .project = project,
+                        .status = EVD_STORE_OK};
     assert(audit->keys != NULL && audit->key_capacity > 0);
     if (session->store == NULL || evd_gate_is_poisoned(&session->store->gate))
         return evd_store_status_result(EVD_STORE_UNAVAILABLE);
@@ -248,5 +265,5 @@ struct evd_store_result evd_embedded_audit_indexes(struct evd_txn *txn, evd_uuid
     if (audit->pass > page.catalogue->index_count) end_round(audit);
     evd_entries_done(&page.entries);
     struct evd_store_result result = evd_read_error_result(page.error);
-    return page.out_of_memory ? evd_store_status_result(EVD_STORE_UNAVAILABLE) : result;
+    return page.status != EVD_STORE_OK ? evd_store_status_result(page.status) : result;
 }

@@ -6,30 +6,65 @@
 
 #include "evidenced/base/arena.h"
 
-static struct evd_store_result image_copy(struct evd_txn *txn, rocksdb_pinnableslice_t *value,
+#include <endian.h>
+
+static struct evd_store_result image_copy(struct evd_txn *txn, const char *bytes, size_t size_bytes,
                                           const struct evd_key *key, struct evd_image *ret_image) {
-    size_t size_bytes = 0;
-    *ret_image = (struct evd_image){0};
-    if (value == NULL) return evd_store_status_result(EVD_STORE_OK);
-    const char *bytes = rocksdb_pinnableslice_value(value, &size_bytes);
     const uint8_t *copy = evd_arena_copy(txn->arena, bytes, size_bytes);
     if (!evd_document_image(copy, size_bytes, ret_image)) return evd_store_key_result(EVD_STORE_CORRUPT, key);
     enum evd_store_status status = evd_file_chunk_load((struct evd_embedded *)txn->store, key, txn->arena, ret_image);
     return status == EVD_STORE_CORRUPT ? evd_store_key_result(status, key) : evd_store_status_result(status);
 }
 
+struct wanted {
+    uint64_t rank;
+    size_t at;
+};
+
+/* The collection and the start of the id, which is enough to bring neighbours together. */
+static uint64_t rank_of(const struct evd_key *key) {
+    uint64_t start;
+    memcpy(&start, key->id.bytes, sizeof start);
+    return (uint64_t)key->in << 56 | be64toh(start) >> 8;
+}
+
+static int compare_wanted(const void *left, const void *right) {
+    const struct wanted *a = left, *b = right;
+    return (a->rank > b->rank) - (a->rank < b->rank);
+}
+
+/* At most EVD_SESSION_BATCH. */
+static struct evd_store_result batch_read(struct evd_embedded_txn *txn, const struct evd_key *keys,
+                                          const struct wanted *wanted, size_t count, struct evd_image *ret_images) {
+    struct evd_key batch[EVD_SESSION_BATCH];
+    for (size_t i = 0; i < count; i++)
+        batch[i] = keys[wanted[i].at];
+    struct evd_store_result result = evd_session_pin(&txn->session, batch, count);
+    for (size_t i = 0; i < count && result.status == EVD_STORE_OK; i++) {
+        size_t size_bytes = 0;
+        ret_images[wanted[i].at] = (struct evd_image){0};
+        if (txn->session.pinned[i] == NULL) continue;
+        const char *bytes = rocksdb_pinnableslice_value(txn->session.pinned[i], &size_bytes);
+        result = image_copy(&txn->base, bytes, size_bytes, &batch[i], &ret_images[wanted[i].at]);
+    }
+    evd_session_unpin(&txn->session);
+    return result;
+}
+
+/* RocksDB finds a block once for all keys of a batch that are in it. So several batches are cut from the sorted keys.
+ */
 static struct evd_store_result images_read(struct evd_embedded_txn *txn, const struct evd_key *keys, size_t count,
                                            struct evd_image *ret_images) {
-    struct evd_session *session = &txn->session;
-    for (size_t done = 0; done < count; done += EVD_SESSION_BATCH) {
-        size_t batch = count - done < EVD_SESSION_BATCH ? count - done : EVD_SESSION_BATCH;
-        struct evd_store_result result = evd_session_pin(session, keys + done, batch);
-        for (size_t i = 0; i < batch && result.status == EVD_STORE_OK; i++)
-            result = image_copy(&txn->base, session->pinned[i], &keys[done + i], &ret_images[done + i]);
-        evd_session_unpin(session);
-        if (result.status != EVD_STORE_OK) return result;
-    }
-    return evd_store_status_result(EVD_STORE_OK);
+    struct wanted few[EVD_SESSION_BATCH];
+    struct wanted *wanted = count <= EVD_SESSION_BATCH ? few : EVD_NEW_ARRAY(txn->base.arena, struct wanted, count);
+    for (size_t i = 0; i < count; i++)
+        wanted[i] = (struct wanted){.rank = rank_of(&keys[i]), .at = i};
+    if (count > EVD_SESSION_BATCH) qsort(wanted, count, sizeof *wanted, compare_wanted);
+    struct evd_store_result result = evd_store_status_result(EVD_STORE_OK);
+    for (size_t done = 0; done < count && result.status == EVD_STORE_OK; done += EVD_SESSION_BATCH)
+        result = batch_read(txn, keys, wanted + done,
+                            count - done < EVD_SESSION_BATCH ? count - done : EVD_SESSION_BATCH, ret_images);
+    return result;
 }
 
 static bool may_read(const struct evd_embedded_txn *txn) {
@@ -101,10 +136,10 @@ static void seek(rocksdb_iterator_t *iterator, const struct bounds *bounds, cons
     if (stands_on(iterator, start, start_bytes)) step(iterator, range->descending); /* the start is exclusive */
 }
 
-/* Reads the next key of the scan; false at its end. The iterator's bounds are only a hint, so the prefix is checked
- * here. */
-static bool next_key(rocksdb_iterator_t *iterator, const struct bounds *bounds, const struct evd_range *range,
-                     struct evd_key *ret_key) {
+/* Reads the key that the scan stands on; false at its end. The iterator's bounds are only a hint, so the prefix is
+ * checked here. */
+static bool current_key(const rocksdb_iterator_t *iterator, const struct bounds *bounds, const struct evd_range *range,
+                        struct evd_key *ret_key) {
     size_t size_bytes = 0;
     if (!rocksdb_iter_valid(iterator)) return false;
     const char *bytes = rocksdb_iter_key(iterator, &size_bytes);
@@ -112,7 +147,6 @@ static bool next_key(rocksdb_iterator_t *iterator, const struct bounds *bounds, 
         return false;
     *ret_key = (struct evd_key){.project = range->project, .in = range->index->on};
     memcpy(ret_key->id.bytes, bytes + size_bytes - 16, 16);
-    step(iterator, range->descending);
     return true;
 }
 
@@ -142,19 +176,34 @@ static struct evd_store_result keys_find(rocksdb_iterator_t *iterator, const str
                                          const struct evd_range *range, struct evd_key *ret_keys, size_t *ret_found) {
     size_t found = 0;
     seek(iterator, bounds, range);
-    while (found < range->limit && next_key(iterator, bounds, range, &ret_keys[found]))
-        found++;
+    for (; found < range->limit && current_key(iterator, bounds, range, &ret_keys[found]); found++)
+        step(iterator, range->descending);
     *ret_found = found;
     return iterator_result(iterator);
 }
 
-static struct evd_store_result record_keys_find(struct evd_session *session, const struct evd_range *range,
-                                                struct evd_key *ret_keys, size_t *ret_found) {
+/* The session owns this iterator, so the arena may be used. */
+static struct evd_store_result records_scan(struct evd_embedded_txn *txn, const struct evd_range *range,
+                                            struct evd_key *ret_keys, struct evd_image *ret_images, size_t *ret_count) {
     struct bounds bounds;
+    size_t found = 0;
+    struct evd_store_result result = evd_store_status_result(EVD_STORE_OK);
     bounds_init(&bounds, range);
-    rocksdb_iterator_t *iterator = evd_project_iterator_get(session, range->project);
-    struct evd_store_result result = keys_find(iterator, &bounds, range, ret_keys, ret_found);
-    if (result.status != EVD_STORE_OK) evd_project_iterator_drop(session); /* a LONG read retries with a new one */
+    rocksdb_iterator_t *iterator = evd_project_iterator_get(&txn->session, range->project);
+    seek(iterator, &bounds, range);
+    for (; found < range->limit && result.status == EVD_STORE_OK &&
+           current_key(iterator, &bounds, range, &ret_keys[found]);
+         found++) {
+        size_t size_bytes = 0;
+        const char *bytes = rocksdb_iter_value(iterator, &size_bytes);
+        result = image_copy(&txn->base, bytes, size_bytes, &ret_keys[found], &ret_images[found]);
+        step(iterator, range->descending);
+    }
+    if (result.status == EVD_STORE_OK) result = iterator_result(iterator);
+    if (result.status == EVD_STORE_OK)
+        *ret_count = found;
+    else
+        evd_project_iterator_drop(&txn->session); /* a LONG read retries with a new one */
     return result;
 }
 
@@ -185,9 +234,8 @@ struct evd_store_result evd_embedded_scan(struct evd_txn *base, const struct evd
     size_t found = 0;
     if (!may_read(txn)) return evd_store_status_result(EVD_STORE_UNAVAILABLE);
     evd_session_refresh(&txn->session);
-    struct evd_store_result result = range->index->path_count > 0
-                                         ? index_keys_find(&txn->session, range, ret_keys, &found)
-                                         : record_keys_find(&txn->session, range, ret_keys, &found);
+    if (range->index->path_count == 0) return records_scan(txn, range, ret_keys, ret_images, ret_count);
+    struct evd_store_result result = index_keys_find(&txn->session, range, ret_keys, &found);
     if (result.status == EVD_STORE_OK) result = images_read(txn, ret_keys, found, ret_images);
     if (result.status == EVD_STORE_OK) result = all_there(ret_keys, ret_images, found);
     if (result.status == EVD_STORE_OK) *ret_count = found;
