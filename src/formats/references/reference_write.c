@@ -51,10 +51,14 @@ struct evd_text evd_reference_cell(const struct evd_study *study, size_t column,
     }
     if (column - 1 == EVD_REFERENCE_YEAR)
         return study->year == 0 ? text : evd_text_print(arena, "%lld", (long long)study->year);
-    if (strcmp(evd_reference_column_name(column), "retraction") == 0) return evd_note_without_votes(study->retraction);
-    for (size_t i = 0; i < evd_type_study.field_count; i++)
-        if (strcmp(evd_type_study.fields[i].key, evd_reference_column_name(column)) == 0)
-            memcpy(&text, (const char *)study + evd_type_study.fields[i].offset, sizeof text);
+    const char *name = evd_reference_column_name(column);
+    if (strcmp(name, "retraction") == 0) return evd_note_without_votes(study->retraction);
+    for (const struct evd_field *field = evd_type_study.fields;
+         field < evd_type_study.fields + evd_type_study.field_count; field++) {
+        if (field->key[0] != name[0] || strcmp(field->key, name) != 0) continue;
+        memcpy(&text, (const char *)study + field->offset, sizeof text);
+        break;
+    }
     return text;
 }
 

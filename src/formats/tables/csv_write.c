@@ -55,15 +55,21 @@ static bool hides_a_formula(struct evd_text part) {
     return begins_with_sign(part);
 }
 
-static bool is_special(char c) {
-    return c == ',' || c == '"' || c == '\r' || c == '\n';
-}
+/* What a character demands of its cell. ENDS_A_CELL: in a spreadsheet that parts columns by semicolons, whatever is
+ * quoted. */
+enum { NEEDS_QUOTES = 1, ENDS_A_CELL = 2 };
 
-static bool needs_quotes(struct evd_text cell) {
-    if (evd_text_trim(cell).size_bytes != cell.size_bytes) return true;
+static const uint8_t traits[UINT8_MAX + 1] = {[','] = NEEDS_QUOTES,
+                                              ['"'] = NEEDS_QUOTES,
+                                              ['\r'] = NEEDS_QUOTES | ENDS_A_CELL,
+                                              ['\n'] = NEEDS_QUOTES | ENDS_A_CELL,
+                                              [';'] = ENDS_A_CELL};
+
+static unsigned traits_of(struct evd_text cell) {
+    unsigned all = evd_text_trim(cell).size_bytes == cell.size_bytes ? 0 : NEEDS_QUOTES;
     for (size_t i = 0; i < cell.size_bytes; i++)
-        if (is_special(cell.bytes[i])) return true;
-    return false;
+        all |= traits[(uint8_t)cell.bytes[i]];
+    return all;
 }
 
 /* With each quotation mark doubled, run by run. */
@@ -77,15 +83,10 @@ static void add_doubled(struct evd_buffer *out, struct evd_text cell) {
     }
 }
 
-/* In a spreadsheet that parts columns by semicolons, whatever is quoted. */
-static bool ends_a_cell(char c) {
-    return c == ';' || c == '\r' || c == '\n';
-}
-
-/* Up to where such a spreadsheet would begin a cell. */
+/* Up to where a spreadsheet that parts columns by semicolons would begin a cell. */
 static struct evd_text cut_part(struct evd_text *rest) {
     size_t size_bytes = 0;
-    while (size_bytes < rest->size_bytes && !ends_a_cell(rest->bytes[size_bytes]))
+    while (size_bytes < rest->size_bytes && (traits[(uint8_t)rest->bytes[size_bytes]] & ENDS_A_CELL) == 0)
         size_bytes++;
     if (size_bytes < rest->size_bytes) size_bytes++;
     struct evd_text part = {rest->bytes, size_bytes};
@@ -116,32 +117,19 @@ struct evd_text evd_csv_unescape(struct evd_text cell, struct evd_buffer *storag
     return tail(evd_buffer_text(storage), start);
 }
 
-static bool is_alphanumeric(char c) {
-    return is_letter(c) || is_digit(c);
-}
-
-/* Most cells need neither quotes nor escapes, which one pass can tell. */
-static bool is_plain(struct evd_text cell) {
-    static const bool needs_care[UINT8_MAX + 1] = {
-        [','] = true, ['"'] = true, [';'] = true, ['\r'] = true, ['\n'] = true};
-    if (!is_alphanumeric(cell.bytes[0]) || !is_alphanumeric(cell.bytes[cell.size_bytes - 1])) return false;
-    bool has_any = false;
-    for (size_t i = 0; i < cell.size_bytes; i++)
-        has_any |= needs_care[(uint8_t)cell.bytes[i]];
-    return !has_any;
-}
-
 void evd_csv_write_cell(struct evd_csv_writer *writer, struct evd_text cell) {
     struct evd_buffer *out = writer->buffer;
     if (writer->is_printable) cell = evd_printable_text(cell, out->arena);
     if (writer->cells > 0) evd_buffer_add_byte(out, ',');
     writer->only_empty = writer->cells++ == 0 && cell.size_bytes == 0;
     if (cell.size_bytes == 0) return;
-    if (is_plain(cell)) {
+    const unsigned all = traits_of(cell);
+    /* Most cells need neither quotes nor escapes. No formula begins with a letter or a digit. */
+    if (all == 0 && (is_letter(cell.bytes[0]) || is_digit(cell.bytes[0]))) {
         evd_buffer_add_text(out, cell);
         return;
     }
-    bool is_quoted = needs_quotes(cell);
+    const bool is_quoted = (all & NEEDS_QUOTES) != 0;
     if (is_quoted) evd_buffer_add_byte(out, '"');
     if (writer->as_shown)
         add_guarded(out, cell, writer->is_reversible);
