@@ -4,6 +4,7 @@
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/open_operations.h"
 #include "evidenced/workflow/study_update.h"
 
 static const struct evd_claim *first_visible_claim(const struct evd_membership *viewer,
@@ -56,20 +57,7 @@ static bool is_project_wide(const struct evd_operation *operation) {
  * of a locked study then makes the other operation wait.
  */
 const struct evd_operation *evd_bulk_lock_blocker(struct evd_call *call) {
-    struct evd_value project = {.kind = EVD_VALUE_UUID, .uuid = call->ids.project};
-    struct evd_scan scan = {
-        .index = EVD_INDEX_open_operations_of_project, .equal = &project, .equal_count = 1, .limit = EVD_LIMIT_PAGE};
-    const struct evd_open_operation *const *open;
-    evd_reader_fetch(call);
-    const size_t count = evd_reader_scan_all(call, scan, &open);
-    const struct evd_operation **others = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_operation *, count);
-    for (size_t i = 0; i < count; i++)
-        if (!evd_uuid_equal(open[i]->operation, call->ids.operation))
-            EVD_WANT(call, OPERATION, open[i]->operation, &others[i]);
-    evd_reader_fetch(call);
-    for (size_t i = 0; i < count; i++)
-        if (others[i] != NULL && is_project_wide(others[i])) return others[i];
-    return NULL;
+    return evd_open_operation_find(call, is_project_wide, call->ids.operation);
 }
 
 /*

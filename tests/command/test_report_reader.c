@@ -10,11 +10,14 @@
 #include "commands/import/import.h"
 #include "evidenced/domain/as_of.h"
 #include "evidenced/domain/flow/flow.h"
+#include "evidenced/operation/phase.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/batch.h"
 #include "runtime/private.h"
 
 enum { SKEW_MS = 20000 };
+
+extern const struct evd_operation_plan evd_plan_publication, evd_plan_reevaluation;
 
 static struct house house;
 static struct reconciling run;
@@ -501,7 +504,16 @@ START_TEST(checks_give_the_overview_their_findings_unless_an_analysis_came_after
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: the report reader",
+/* evd_inclusion_scan trusts the index once no such operation is open. */
+START_TEST(no_phase_of_an_operation_that_sweeps_outcomes_can_be_cancelled_or_refused) {
+    const struct evd_operation_plan *const plans[] = {&evd_plan_publication, &evd_plan_reevaluation};
+    for (size_t i = 0; i < EVD_COUNT_OF(plans); i++)
+        for (const struct evd_phase *phase = plans[i]->phases; phase->name != EVD_PHASE_SETTLED; phase++)
+            ck_assert(!phase->cancellable && phase->refuse == NULL);
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: the report reader", no_phase_of_an_operation_that_sweeps_outcomes_can_be_cancelled_or_refused,
               store_calls_grow_with_neither_votes_nor_studies_and_an_unchanged_project_takes_one,
               the_paper_reads_each_record_once_and_results_read_no_unscreened_one,
               after_a_change_the_manuscript_reads_only_the_changed_study_and_its_answers,

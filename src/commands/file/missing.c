@@ -44,6 +44,16 @@ static bool alias_has_report(struct evd_call *call, const struct evd_study *stud
     return false;
 }
 
+/* The pieces of an export share one. So it may lack a study that a publication includes after it has begun. */
+static struct evd_scan inclusion_scan(struct evd_call *call) {
+    if (!call->command->streamed) return evd_inclusion_scan(call);
+    if (call->stream.carried == NULL) {
+        const struct evd_scan scan = evd_inclusion_scan(call);
+        call->stream.carried = evd_arena_copy(call->arena, &scan, sizeof scan);
+    }
+    return *(const struct evd_scan *)call->stream.carried;
+}
+
 static struct missing *begin_search(struct evd_call *call) {
     struct missing *state = EVD_CALL_STATE(call, missing);
     const struct evd_argument stage = evd_call_argument(call, &stage_parameter);
@@ -53,7 +63,7 @@ static struct missing *begin_search(struct evd_call *call) {
     state->has_stage = stage.count == 0 || evd_workflow_stage(state->workflow, stage.id) != NULL;
     state->has_more = state->has_stage;
     state->candidates = evd_full_texts_need_inclusion(state->workflow, stage.id)
-                            ? evd_inclusion_scan(call)
+                            ? inclusion_scan(call)
                             : (struct evd_scan){.index = EVD_INDEX_all_studies};
     if (evd_page_position(call, &by_addition, &start))
         state->examined = (struct position){.id = start.id, .added_at = start.values[0].i64};
