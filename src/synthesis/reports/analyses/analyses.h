@@ -14,6 +14,7 @@ struct evd_report_analyses {
     struct evd_review_data data;                      /* grows as the forms are visited */
     struct evd_final_results finals;                  /* likewise, with EVD_REPORT_FINAL_RESULTS */
     const struct evd_results_not_pooled *not_pooled;  /* see evd_report_not_pooled */
+    bool skips_other_outcomes;                        /* of the only analysis, and uncached: see outcome_pins.h */
     /* See data_key.h. */
     const struct evd_data_digests *digests;
     evd_uuid definitions;
