@@ -6,6 +6,7 @@
 #include "evidenced/workflow/discontinuity.h"
 #include "export/answers/export.h"
 #include "export/stream/coverage.h"
+#include "export/studies/studies.h"
 #include "synthesis/reports/analyses/analyses.h"
 
 enum { GOLD = 1, DORMANT = 2, ON_REQUEST = 4 };
@@ -24,6 +25,7 @@ struct evd_export_archive {
     size_t count, begun;
     int64_t blinded_outcomes, blinded_sessions, removed_studies;
     struct evd_text withheld; /* the header of a file that is left out unless it gets a row */
+    struct evd_notable_studies notable;
     struct evd_sha256_running digest;
     struct evd_archive_manifest manifest;
 };
@@ -258,6 +260,10 @@ const struct evd_export_source evd_source_archive = {.read = plan_read, .write =
 
 struct evd_zip *evd_archive_zip(const struct evd_export_stream *stream) {
     return stream->archive->zip;
+}
+
+struct evd_notable_studies *evd_archive_notable_studies(const struct evd_export_stream *stream) {
+    return &stream->archive->notable;
 }
 
 static bool needs_a_row(const struct evd_export_part *part) {

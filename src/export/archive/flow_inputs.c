@@ -126,8 +126,8 @@ static size_t retrieval_row(struct evd_study_export_page *page, const struct evd
     return 1;
 }
 
-EVD_STUDY_SOURCE(retrieval, .lists_removed = true, .read = retrieval_read, .header = retrieval_header,
-                 .rows = retrieval_row);
+EVD_STUDY_SOURCE(retrieval, .is_sparse = true, .lists_removed = true, .read = retrieval_read,
+                 .header = retrieval_header, .rows = retrieval_row);
 
 /* links.csv */
 
@@ -144,4 +144,4 @@ static size_t links_row(struct evd_study_export_page *page, const struct evd_stu
     return 1;
 }
 
-EVD_STUDY_SOURCE(links, .header = links_header, .rows = links_row);
+EVD_STUDY_SOURCE(links, .is_sparse = true, .header = links_header, .rows = links_row);

@@ -49,12 +49,14 @@ static bool is_blinded(const struct evd_call *call, const struct evd_study *stud
 
 /* Returns the number of decisions that they cite. */
 static size_t read_outcomes(struct evd_call *call, const struct evd_study_export_page *page,
-                            const struct evd_study_entry *entry) {
+                            const struct evd_study_entry *entry, bool only_adjudicated) {
     size_t total = 0;
     for (size_t i = 0; entry->is_exported && i < page->profile_count; i++) {
         struct evd_study_screening *screening = &entry->screenings[i];
-        screening->outcome = evd_outcome_at(call, entry->study, page->profiles[i]->base.id, call->cut.stamp);
-        if (screening->outcome == NULL) continue;
+        const struct evd_screening_outcome *outcome =
+            evd_outcome_at(call, entry->study, page->profiles[i]->base.id, call->cut.stamp);
+        if (outcome == NULL || (only_adjudicated && evd_uuid_is_nil(outcome->adjudication))) continue;
+        screening->outcome = outcome;
         screening->viewer = call->caller;
         screening->count = screening->outcome->inputs.count + !evd_uuid_is_nil(screening->outcome->adjudication);
         screening->decisions = EVD_NEW_ARRAY(evd_call_arena(call), struct cited_decision, screening->count);
@@ -102,7 +104,7 @@ static void read_page(struct evd_call *call, const struct evd_export_part *part,
         EVD_NEW_ARRAY(evd_call_arena(call), struct evd_study_screening, page->count * width);
     for (size_t decisions = 0; count < page->count && decisions < DECISIONS_PER_PAGE; count++) {
         page->entries[count].screenings = all + count * width;
-        decisions += read_outcomes(call, page, &page->entries[count]);
+        decisions += read_outcomes(call, page, &page->entries[count], part->source == &evd_source_adjudications);
     }
     page->has_more |= count < page->count;
     page->count = count;
@@ -120,10 +122,19 @@ static void read_page(struct evd_call *call, const struct evd_export_part *part,
             page->is_corrupt |= all[i].decisions[at].version == NULL;
 }
 
+static bool has_rare_decisions(const struct evd_study_screening *screening) {
+    for (size_t i = 0; i < screening->count; i++)
+        if (screening->decisions[i].decision->quotes.count > 0) return true;
+    return screening->count > 0 && !evd_uuid_is_nil(screening->outcome->adjudication);
+}
+
 /* A column that the request names comes before one that it does not, so that it is where the program expects it. */
 static void read_decisions(struct evd_call *call, const struct evd_export_part *part,
                            struct evd_study_export_page *page) {
     read_page(call, part, page);
+    for (size_t i = 0; i < page->count && !page->is_corrupt; i++)
+        for (size_t at = 0; at < page->profile_count; at++)
+            page->entries[i].has_rare_decisions |= has_rare_decisions(&page->entries[i].screenings[at]);
     page->is_unsure_last = evd_call_argument(call, &evd_parameter_exposure).number != 0 &&
                            evd_call_argument(call, &evd_parameter_unsure).number == 0;
 }
@@ -361,8 +372,10 @@ static size_t wide_row(struct evd_study_export_page *page, const struct evd_stud
     return 1;
 }
 
-EVD_STUDY_SOURCE(decisions, .read = read_decisions, .header = decisions_header, .rows = decision_rows);
-EVD_STUDY_SOURCE(adjudications, .read = read_page, .header = adjudications_header, .rows = adjudication_rows);
-EVD_STUDY_SOURCE(exclusion_quotes, .read = read_page, .header = quotes_header, .rows = quote_rows);
+EVD_STUDY_SOURCE(decisions, .notes_studies = true, .read = read_decisions, .header = decisions_header,
+                 .rows = decision_rows);
+EVD_STUDY_SOURCE(adjudications, .is_sparse = true, .read = read_page, .header = adjudications_header,
+                 .rows = adjudication_rows);
+EVD_STUDY_SOURCE(exclusion_quotes, .is_sparse = true, .read = read_page, .header = quotes_header, .rows = quote_rows);
 EVD_STUDY_SOURCE(outcomes, .read = read_results, .header = outcomes_header, .rows = outcome_rows);
 EVD_STUDY_SOURCE(screening, .read = read_results, .header = wide_header, .rows = wide_row);

@@ -6,6 +6,8 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/formats/references/reference_write.h"
 #include "evidenced/formats/spreadsheet.h"
+#include "evidenced/records/list.h"
+#include "evidenced/workflow/screening_history.h"
 
 static const struct evd_study_removal *removal_at_cut(struct evd_call *call, const struct evd_study *study) {
     if (study->event_count == 0) return NULL;
@@ -16,10 +18,47 @@ static const struct evd_study_removal *removal_at_cut(struct evd_call *call, con
     return event == NULL ? NULL : evd_study_removal_of(event, evd_call_arena(call));
 }
 
+static bool follows(struct evd_study_cursor study, struct evd_study_cursor after) {
+    if (evd_uuid_is_nil(after.id)) return true;
+    return study.added_at != after.added_at ? study.added_at > after.added_at
+                                            : evd_uuid_compare(study.id, after.id) > 0;
+}
+
+/* The next studies that may have a row. */
+static struct evd_study_batch candidates_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    const struct evd_notable_studies *notable = stream->archive == NULL ? NULL : evd_archive_notable_studies(stream);
+    if (!stream->part.source->table->is_sparse || notable == NULL || !notable->is_complete)
+        return evd_study_batch_read(call, stream->part.after);
+    const struct evd_study **studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, call->page.limit);
+    size_t at = 0, count = 0;
+    for (; at < notable->count && count < call->page.limit; at++)
+        if (follows(notable->items[at], stream->part.after))
+            EVD_WANT(call, STUDY, notable->items[at].id, &studies[count++]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        if (studies[i] == NULL) return evd_study_batch_read(call, stream->part.after); /* deleted since */
+    return (struct evd_study_batch){.items = studies, .count = count, .has_more = at < notable->count};
+}
+
+static bool notes_studies(const struct evd_export_stream *stream) {
+    return stream->archive != NULL && stream->part.source->table->notes_studies;
+}
+
+static void note(struct evd_call *call, struct evd_notable_studies *notable, const struct evd_study_entry *entry) {
+    enum { MOST_NOTABLE = 16384 };
+    if (entry->removal == NULL && evd_uuid_is_nil(entry->main_report) && !entry->has_rare_decisions &&
+        entry->retrieval.value == EVD_NONE_OF_retrieval_status)
+        return;
+    notable->has_overflowed |= notable->count == MOST_NOTABLE;
+    if (!notable->has_overflowed)
+        *EVD_LIST_APPEND(call->arena, *notable) =
+            (struct evd_study_cursor){entry->study->added_at, entry->study->base.id};
+}
+
 void evd_study_table_read(struct evd_call *call, const struct evd_export_stream *stream) {
     const struct evd_study_table *table = stream->part.source->table;
     struct evd_study_export_page *page = EVD_CALL_STATE(call, evd_study_export_page);
-    struct evd_study_batch batch = evd_study_batch_read(call, stream->part.after);
+    struct evd_study_batch batch = candidates_read(call, stream);
     int64_t cut_ms = evd_stamp_ms(call->cut.stamp);
     page->entries = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_study_entry, batch.count);
     for (; page->count < batch.count && batch.items[page->count]->added_at <= cut_ms; page->count++) {
@@ -31,6 +70,7 @@ void evd_study_table_read(struct evd_call *call, const struct evd_export_stream 
         }
         entry->removal = removal_at_cut(call, entry->study);
         entry->main_report = evd_link_main_at(entry->study, call->cut.stamp);
+        if (notes_studies(stream)) entry->retrieval = evd_study_retrieval_at(call, entry->study, call->cut.stamp);
         entry->is_exported =
             !evd_study_was_undone(entry->study, cut_ms) && (entry->removal == NULL || table->lists_removed);
     }
@@ -48,6 +88,7 @@ bool evd_study_table_write(struct evd_call *call, struct evd_export_stream *stre
     struct evd_study_export_page *page = call->state;
     struct evd_export_part *part = page->part = &stream->part;
     const struct evd_study_table *table = part->source->table;
+    struct evd_notable_studies *notable = notes_studies(stream) ? evd_archive_notable_studies(stream) : NULL;
     size_t done = 0;
     stream->sheet.is_editable = table->is_editable;
     page->writer = evd_sheet_writer(&stream->sheet, out);
@@ -60,9 +101,12 @@ bool evd_study_table_write(struct evd_call *call, struct evd_export_stream *stre
     for (; done < page->count && out->size_bytes < EVD_LIMIT_EXPORT_PIECE; done++) {
         const struct evd_study_entry *entry = &page->entries[done];
         if (entry->is_exported) part->records += (int64_t)table->rows(page, entry);
+        if (notable != NULL) note(call, notable, entry);
         part->after = (struct evd_study_cursor){entry->study->added_at, entry->study->base.id};
     }
-    return done < page->count || page->has_more;
+    const bool has_more = done < page->count || page->has_more;
+    if (notable != NULL) notable->is_complete = !has_more && !notable->has_overflowed;
+    return has_more;
 }
 
 static void references_header(struct evd_study_export_page *page) {
@@ -150,6 +194,7 @@ static size_t status_row(struct evd_study_export_page *page, const struct evd_st
 }
 
 EVD_STUDY_SOURCE(references, .is_editable = true, .header = references_header, .rows = reference_row);
-EVD_STUDY_SOURCE(removed_references, .lists_removed = true, .header = references_header, .rows = removed_reference_row);
+EVD_STUDY_SOURCE(removed_references, .is_sparse = true, .lists_removed = true, .header = references_header,
+                 .rows = removed_reference_row);
 EVD_STUDY_SOURCE(references_ris, .read = ris_read, .rows = ris_record);
 EVD_STUDY_SOURCE(studies, .lists_removed = true, .header = status_header, .rows = status_row);

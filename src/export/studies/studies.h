@@ -8,8 +8,9 @@ struct evd_study_entry {
     const struct evd_study *study;
     const struct evd_study_removal *removal; /* at the cut */
     evd_uuid main_report;                    /* at the cut; nil unless it is linked */
-    struct evd_name retrieval;               /* at the cut; only for retrieval.csv */
+    struct evd_name retrieval;               /* at the cut; only for retrieval.csv, and to note studies */
     bool is_exported;
+    bool has_rare_decisions;                /* an adjudication, or quotes; only for decisions.csv */
     struct evd_study_screening *screenings; /* by profile */
     const struct evd_citation *citation;    /* for RIS: the one with its other fields, if any */
 };
@@ -25,7 +26,21 @@ struct evd_study_export_page {
     size_t profile_count;
 };
 
+/*
+ * An archive has several tables in which few studies have a row. It notes those studies while it writes decisions.csv,
+ * so that these tables need not read all studies again.
+ */
+struct evd_notable_studies {
+    struct evd_study_cursor *items; /* in their order; in the call's arena */
+    size_t count;
+    bool is_complete, has_overflowed;
+};
+
+struct evd_notable_studies *evd_archive_notable_studies(const struct evd_export_stream *stream);
+
 struct evd_study_table {
+    bool notes_studies; /* the notable ones, in an archive */
+    bool is_sparse;     /* only notable studies have rows */
     bool lists_removed;
     bool is_editable; /* it may come back as a bulk update */
     void (*read)(struct evd_call *call, const struct evd_export_part *part,
