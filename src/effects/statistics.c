@@ -66,25 +66,33 @@ struct evd_stage_totals *evd_statistics_fold(struct evd_call *call, const struct
     return totals;
 }
 
-static void count_batch(struct evd_call *call, struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
+static void count_batch(struct evd_call *call, struct evd_stage_totals *const *totals,
+                        const struct evd_stage_rules *const *rules, size_t stage_count,
                         struct evd_arena *totals_arena) {
-    const struct evd_value after = {.kind = EVD_VALUE_I64, .i64 = totals->counted_to};
+    const struct evd_value after = {.kind = EVD_VALUE_I64, .i64 = totals[0]->counted_to};
     struct evd_scan scan = {.index = EVD_INDEX_studies, .after = &after, .limit = EVD_RECOUNT_STUDIES + 1};
     const struct evd_study *const *studies;
     size_t count;
     memset(&scan.after_id, UINT8_MAX, sizeof scan.after_id);
     evd_reader_scan(call, &scan, &studies, &count);
     /* The last key read is left for the next batch, so studies with equal keys stay together. */
-    totals->counted_to = count < scan.limit ? INT64_MAX : studies[count - 1]->random_key - 1;
+    for (size_t at = 0; at < stage_count; at++)
+        totals[at]->counted_to = count < scan.limit ? INT64_MAX : studies[count - 1]->random_key - 1;
     for (size_t i = 0; i < count; i++) {
         struct evd_progress_entry entry = evd_progress_entry_of(studies[i], evd_call_arena(call));
-        evd_totals_apply(totals, rules, &entry, totals_arena);
+        for (size_t at = 0; at < stage_count; at++)
+            evd_totals_apply(totals[at], rules[at], &entry, totals_arena);
     }
 }
 
 void evd_statistics_recount(struct evd_call *call, struct evd_stage_totals *totals,
                             const struct evd_stage_rules *rules) {
-    count_batch(call, totals, rules, evd_call_arena(call));
+    count_batch(call, &totals, &rules, 1, evd_call_arena(call));
+}
+
+void evd_statistics_recount_together(struct evd_call *call, struct evd_stage_totals *const *totals,
+                                     const struct evd_stage_rules *const *rules, size_t count) {
+    if (count > 0) count_batch(call, totals, rules, count, evd_call_arena(call));
 }
 
 struct evd_stage_totals *evd_statistics_count(struct evd_call *call, const struct evd_stage_rules *rules) {
@@ -92,7 +100,7 @@ struct evd_stage_totals *evd_statistics_count(struct evd_call *call, const struc
     struct evd_stage_totals *totals = evd_totals_resume(NULL, rules, call->arena);
     while (!evd_totals_are_complete(totals)) {
         struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        count_batch(call, totals, rules, call->arena);
+        count_batch(call, &totals, &rules, 1, call->arena);
         evd_reader_scope_end(call, &scope);
     }
     return totals;

@@ -46,20 +46,6 @@ void evd_verify_page_done(struct evd_verification *verification, const struct ev
     evd_walk_pass(&verification->walk, &page->scan, page->records[page->count - 1]);
 }
 
-const struct evd_stage *evd_verify_recount_advance(struct evd_verification *verification,
-                                                   const struct evd_verify_page *page, uint64_t checksum_mask) {
-    assert(page->count <= 1);
-    const struct evd_verify_recount *next = page->extra;
-    if (next != NULL && next->counted_to != INT64_MAX) {
-        verification->recount = *next;
-        return NULL;
-    }
-    verification->recount = (struct evd_verify_recount){0};
-    const struct evd_stage *stage = page->count == 0 ? NULL : page->records[0];
-    evd_verify_page_done(verification, page);
-    return next != NULL && (next->remainder & checksum_mask) != 0 ? stage : NULL;
-}
-
 /* Findings. */
 
 static void add_line(struct evd_verification *verification, const struct evd_verification_line *line) {

@@ -14,6 +14,8 @@
 #include "evidenced/verify/views.h"
 #include "evidenced/workflow/view.h"
 
+enum { EVD_VERIFY_RECOUNTED_STAGES = 8 };
+
 /* What is carried from run to run, in the call's arena. */
 struct evd_verification {
     size_t part;
@@ -25,6 +27,10 @@ struct evd_verification {
         int64_t counted_to;
         uint64_t remainder; /* their checksum, less that of the studies counted */
     } recount;
+    struct evd_verify_recounts { /* of the stages of one page; one that is skipped is dropped */
+        struct evd_verify_recount items[EVD_VERIFY_RECOUNTED_STAGES];
+        size_t count;
+    } recounts;
     struct evd_verify_files {
         evd_uuid content; /* being hashed */
         struct evd_sha256_running digest;
@@ -87,14 +93,6 @@ struct evd_verify_page *evd_verify_scan(struct evd_call *call, const struct evd_
 
 /** The page was judged to its end: on to the next, or to the next part. */
 void evd_verify_page_done(struct evd_verification *verification, const struct evd_verify_page *page);
-
-/**
- * Advance the recount of the page's one stage to the state in page->extra; NULL there skips the stage.
- *
- * Returns the stage if its recount has ended with a remainder in the bits of `checksum_mask`, and otherwise NULL.
- */
-const struct evd_stage *evd_verify_recount_advance(struct evd_verification *verification,
-                                                   const struct evd_verify_page *page, uint64_t checksum_mask);
 
 /** Note one thing that does not fit. Texts of this room or made of ids and numbers; `in` names the record's kind. */
 void evd_verify_note(struct evd_call *call, enum evd_integrity_check check, evd_collection in, evd_uuid id,

@@ -4,6 +4,8 @@
 #include "evidenced/workflow/study_update.h"
 #include "verify/verify.h"
 
+#include <assert.h>
+
 enum { BATCH = 200 };
 
 static void subtract_batch(struct evd_call *call, const struct evd_stage_rules *rules,
@@ -42,8 +44,22 @@ static void rankings_read(struct evd_call *call, struct evd_verification *verifi
     page->extra = evd_arena_copy(evd_call_arena(call), &next, sizeof next);
 }
 
+/* Takes the state in page->extra. Returns the page's stage if its recount has ended with a remainder, else NULL. */
+static const struct evd_stage *advance(struct evd_verification *verification, const struct evd_verify_page *page) {
+    assert(page->count <= 1);
+    const struct evd_verify_recount *next = page->extra;
+    if (next != NULL && next->counted_to != INT64_MAX) {
+        verification->recount = *next;
+        return NULL;
+    }
+    verification->recount = (struct evd_verify_recount){0};
+    const struct evd_stage *stage = page->count == 0 ? NULL : page->records[0];
+    evd_verify_page_done(verification, page);
+    return next != NULL && (next->remainder & INT64_MAX) != 0 ? stage : NULL;
+}
+
 static void rankings_judge(struct evd_call *call, struct evd_verification *verification) {
-    const struct evd_stage *stage = evd_verify_recount_advance(verification, call->state, INT64_MAX);
+    const struct evd_stage *stage = advance(verification, call->state);
     if (stage == NULL) return;
     evd_verify_note(call, EVD_CHECK_STATISTICS, EVD_IN_RANKING, stage->base.id, EVD_TEXT("the labels of the studies"),
                     EVD_TEXT("other labels: publish the stage's settings again"));

@@ -36,6 +36,10 @@ struct evd_stage_totals *evd_statistics_fold(struct evd_call *call, const struct
 void evd_statistics_recount(struct evd_call *call, struct evd_stage_totals *totals,
                             const struct evd_stage_rules *rules);
 
+/** Likewise for several stages, with one read. totals[i] is of rules[i], and all have counted equally far. */
+void evd_statistics_recount_together(struct evd_call *call, struct evd_stage_totals *const *totals,
+                                     const struct evd_stage_rules *const *rules, size_t count);
+
 /** Counts every study in the call's snapshot, holding one batch in memory at a time. */
 struct evd_stage_totals *evd_statistics_count(struct evd_call *call, const struct evd_stage_rules *rules);
 
