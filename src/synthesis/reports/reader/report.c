@@ -188,7 +188,7 @@ static struct evd_outcome read_rules(struct evd_call *call, struct evd_report *r
 static struct evd_outcome begin_flow(struct walk *walk) {
     struct evd_report *report = walk->report;
     const struct evd_flow_time time = report->request.flow_time;
-    if (report->rules == NULL) return evd_ok();
+    if (report->rules == NULL || report->counted.flow != NULL) return evd_ok();
     /* The studies of an update are known only once the whole flow is counted, so the flow gets a separate pass
      * first. */
     if (has_any(report, EVD_REPORT_LISTS | EVD_REPORT_METHODS) &&
@@ -251,12 +251,15 @@ struct evd_outcome evd_report_read(struct evd_call *call, struct evd_report_requ
     bool is_long = request.parts != EVD_REPORT_COLUMNS;
     if (is_long) evd_reader_begin_long(call);
     const struct evd_review_changes *changes = NULL;
-    struct evd_outcome outcome =
-        (request.parts & EVD_REPORT_CHANGES) != 0 ? evd_update_changes_read(call, &request, &changes) : evd_ok();
+    struct evd_flow_reads counted = {0};
+    struct evd_outcome outcome = (request.parts & EVD_REPORT_CHANGES) != 0
+                                     ? evd_update_changes_read(call, &request, &changes, &counted)
+                                     : evd_ok();
     if (outcome.code != EVD_OK) return outcome;
     evd_arena_reset(request.arena);
     struct evd_report *report = EVD_NEW(request.arena, struct evd_report);
-    *report = (struct evd_report){.request = request, .totals = &call->parts.arenas[0], .changes = changes};
+    *report = (struct evd_report){
+        .request = request, .totals = &call->parts.arenas[0], .counted = counted, .changes = changes};
     evd_arena_reset(report->totals);
     report->totals->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
     outcome = read_rules(call, report);

@@ -9,6 +9,7 @@
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/records/deep_copy.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/versions/conclusions.h"
@@ -53,6 +54,7 @@ struct comparison {
     struct evd_flow_time flow_time;            /* of the present */
     struct evd_flow_rules rules;               /* of the later time */
     struct evd_outcome has_rules;
+    struct evd_flow_reads counted; /* of the present, in `arena` */
     struct evd_uuid_map fates;
     evd_uuid fates_digest;
 };
@@ -68,14 +70,24 @@ static struct evd_outcome read_stored_summary(struct evd_call *call, struct side
     return evd_outcome_of(is_read ? EVD_OK : EVD_STORE_IS_CORRUPT);
 }
 
-static struct evd_outcome read_included(const struct comparison *comparison, const struct side *side,
+static struct evd_flow_reads copy_flow(struct evd_flow_reads counted, struct evd_arena *arena) {
+    const struct evd_flow_warning_key *keys = counted.flow->warning_keys;
+    counted.entries = evd_text_copy(arena, counted.entries);
+    counted.flow = evd_deep_copy(&evd_type_flow, counted.flow, arena);
+    if (keys != NULL)
+        counted.flow->warning_keys = evd_arena_copy(arena, keys, counted.flow->warnings.count * sizeof *keys);
+    return counted;
+}
+
+static struct evd_outcome read_included(struct comparison *comparison, const struct side *side,
                                         struct evd_uuids *ret_included) {
     if (side->version != NULL)
         return evd_version_included_read(comparison->call, side->version, comparison->arena, ret_included);
     if (comparison->has_rules.code != EVD_OK) return comparison->has_rules;
     const struct evd_flow_reads counted = evd_flow_read_at(comparison->call, &comparison->rules, comparison->flow_time);
-    if (counted.outcome.code == EVD_OK)
-        *ret_included = evd_flow_studies_of(counted.entries, EVD_FLOW_TOTAL_REPORTS, comparison->arena);
+    if (counted.outcome.code != EVD_OK) return counted.outcome;
+    comparison->counted = copy_flow(counted, comparison->arena);
+    *ret_included = evd_flow_studies_of(counted.entries, EVD_FLOW_TOTAL_REPORTS, comparison->arena);
     return counted.outcome;
 }
 
@@ -91,7 +103,7 @@ static struct evd_outcome add_conclusions(const struct comparison *comparison, c
     return outcome;
 }
 
-static struct evd_outcome read_side(const struct comparison *comparison, struct side *side, const struct side *other) {
+static struct evd_outcome read_side(struct comparison *comparison, struct side *side, const struct side *other) {
     struct evd_call *call = comparison->call;
     const struct evd_version_file *stored =
         side->version == NULL ? NULL : evd_version_file_find(side->version, EVD_VERSION_SUMMARY);
@@ -297,7 +309,8 @@ static struct evd_outcome compare(struct comparison *comparison, struct evd_revi
 }
 
 struct evd_outcome evd_update_changes_read(struct evd_call *call, const struct evd_report_request *request,
-                                           const struct evd_review_changes **ret_changes) {
+                                           const struct evd_review_changes **ret_changes,
+                                           struct evd_flow_reads *ret_counted) {
     struct comparison comparison = {.call = call, .after.stamp = request->stamp, .flow_time = request->flow_time};
     struct evd_review_changes *changes = NULL;
     struct evd_outcome outcome = evd_ok();
@@ -309,7 +322,10 @@ struct evd_outcome evd_update_changes_read(struct evd_call *call, const struct e
             !request->uses_current_rules && evd_workflow_at(call, request->stamp)->keeps_excluded;
         outcome = compare(&comparison, &changes);
     }
-    if (outcome.code == EVD_OK) *ret_changes = changes;
+    if (outcome.code != EVD_OK) return outcome;
+    *ret_changes = changes;
+    /* The comparison moves a cut that precedes the version, and then has the rules of another time. */
+    *ret_counted = comparison.after.stamp == request->stamp ? comparison.counted : (struct evd_flow_reads){0};
     return outcome;
 }
 
