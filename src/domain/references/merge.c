@@ -98,8 +98,6 @@ static void offer_vote(struct evd_merge *merge, struct evd_profile_summary *entr
     bool wins = current == NULL || evd_uuids_contain(merge->prefer_duplicate, vote->reviewer) ||
                 (evd_vote_counts(vote, profile) && !evd_vote_counts(current, profile));
     if (wins) EVD_LIST_PUT(merge->arena, entry->votes, current, vote);
-    const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, vote->reviewer);
-    if (withdrawal != NULL) EVD_LIST_PUT(merge->arena, entry->withdrawals, withdrawal, NULL);
     if (current == NULL) return;
     const struct evd_superseded_vote loser = {
         .profile = profile->base.id, .vote = evd_arena_copy(merge->arena, wins ? current : vote, sizeof *vote)};
@@ -135,7 +133,10 @@ static void offer_withdrawal(const struct evd_merge *merge, struct evd_profile_s
         EVD_LIST_PUT(merge->arena, entry->withdrawals, current, withdrawal);
 }
 
-/* Her vote or withdrawal on the duplicate may have displaced one on the primary, or on an alias that remains. */
+/*
+ * Her withdrawal on the duplicate may have displaced one on the primary. That, or her vote there, may have kept out one
+ * on an alias that remains.
+ */
 static void restore_withdrawal(const struct evd_merge *merge, struct evd_profile_summary *entry, evd_uuid reviewer) {
     for (size_t i = 0; i < merge->own_withdrawals.count; i++) {
         const struct evd_decision *own = merge->own_withdrawals.items[i];

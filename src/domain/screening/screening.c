@@ -38,15 +38,23 @@ const struct evd_vote *evd_screening_withdrawal(const struct evd_profile_summary
     return NULL;
 }
 
+bool evd_withdrawal_is_dormant(const struct evd_profile_summary *entry, const struct evd_vote *withdrawal) {
+    return evd_screening_vote(entry, withdrawal->reviewer) != NULL;
+}
+
+static bool is_rated(const struct evd_profile_summary *entry, const struct evd_vote *withdrawal) {
+    return withdrawal != NULL && withdrawal->stays_rated && !evd_withdrawal_is_dormant(entry, withdrawal);
+}
+
 const struct evd_vote *evd_screening_rated(const struct evd_profile_summary *entry, evd_uuid reviewer) {
     const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, reviewer);
-    return withdrawal != NULL && withdrawal->stays_rated ? withdrawal : evd_screening_vote(entry, reviewer);
+    return is_rated(entry, withdrawal) ? withdrawal : evd_screening_vote(entry, reviewer);
 }
 
 struct evd_uuids evd_screening_rated_withdrawals(const struct evd_profile_summary *entry, struct evd_arena *arena) {
     struct evd_uuids ids = {0};
     for (size_t i = 0; i < entry->withdrawals.count; i++)
-        if (entry->withdrawals.items[i].stays_rated)
+        if (is_rated(entry, &entry->withdrawals.items[i]))
             EVD_LIST_PUT(arena, ids, NULL, &entry->withdrawals.items[i].decision);
     return ids;
 }

@@ -14,8 +14,11 @@ const struct evd_profile_summary *evd_screening_find(const struct evd_study *stu
 /** The reviewer's current vote, or NULL. */
 const struct evd_vote *evd_screening_vote(const struct evd_profile_summary *entry, evd_uuid reviewer);
 
-/** The reviewer's withdrawal of their vote, or NULL. A new vote replaces it. */
+/** The reviewer's withdrawal of their vote, or NULL. A new vote replaces it. It may be dormant. */
 const struct evd_vote *evd_screening_withdrawal(const struct evd_profile_summary *entry, evd_uuid reviewer);
+
+/** Has a merge brought its author's vote from another study? The withdrawal then counts for nothing until the split. */
+bool evd_withdrawal_is_dormant(const struct evd_profile_summary *entry, const struct evd_vote *withdrawal);
 
 /** Has the reviewer a vote, or a withdrawn one that she did not cancel (cancelled_vote.h)? */
 bool evd_screening_took_part(const struct evd_profile_summary *entry, evd_uuid reviewer);

@@ -30,8 +30,10 @@ static bool reviewers_disagreed(const struct evd_methods_votes *votes, const str
 }
 
 static bool has_withdrawn_rating(const struct evd_methods_votes *votes) {
-    for (size_t i = 0; i < votes->rating_count; i++)
-        if (evd_screening_withdrawal(votes->entry, votes->ratings[i].rater) != NULL) return true;
+    for (size_t i = 0; i < votes->rating_count; i++) {
+        const struct evd_vote *withdrawal = evd_screening_withdrawal(votes->entry, votes->ratings[i].rater);
+        if (withdrawal != NULL && !evd_withdrawal_is_dormant(votes->entry, withdrawal)) return true;
+    }
     return false;
 }
 

@@ -1,5 +1,6 @@
 /* Whether a version is hidden: first the steps that it may reveal, which never change, and then their present state. */
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/versions/blinding.h"
@@ -62,8 +63,11 @@ static size_t voter_count_at(struct evd_call *call, const struct evd_profile_sum
         return outcome->inputs.count;
     for (size_t i = 0; i < entry->votes.count; i++)
         count += had_voted(call, &entry->votes.items[i], cut);
-    for (size_t i = 0; i < entry->withdrawals.count; i++)
-        count += had_voted(call, &entry->withdrawals.items[i], cut);
+    for (size_t i = 0; i < entry->withdrawals.count; i++) {
+        const struct evd_vote *withdrawal = &entry->withdrawals.items[i],
+                              *vote = evd_screening_vote(entry, withdrawal->reviewer);
+        count += had_voted(call, withdrawal, cut) && (vote == NULL || !had_voted(call, vote, cut));
+    }
     return count;
 }
 

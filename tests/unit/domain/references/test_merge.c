@@ -144,6 +144,26 @@ START_TEST(an_undone_vote_counts_as_taking_part_in_the_primary_until_the_split) 
 }
 END_TEST
 
+START_TEST(her_vote_on_a_duplicate_leaves_an_undone_one_whole_but_unrated_until_the_split) {
+    struct evd_study studies[] = THREE_STUDIES;
+    const evd_uuid reviewer = {{1}};
+    evd_arena_init(&arena, EVD_MIB);
+    agreement.mode = evd_name_of(EVD_AGREEMENT_DUAL);
+    undo(&studies[0], false);
+    evd_screening_find(studies, profile.base.id)->withdrawals.items[0].recheck_seq = 2;
+    vote(&studies[1], "i");
+    MERGE(1);
+    const struct evd_profile_summary *entry = evd_screening_find(studies, profile.base.id);
+    ck_assert_int_eq(evd_screening_rated(entry, reviewer)->verdict.value, EVD_VERDICT_INCLUDE);
+    ck_assert_uint_eq(evd_screening_rated_decisions(entry, &arena).count, 1);
+    ck_assert_ptr_nonnull(evd_screening_withdrawal(entry, reviewer)); /* for a split by an older daemon */
+    SPLIT(1);
+    entry = evd_screening_find(studies, profile.base.id);
+    ck_assert_int_eq(evd_screening_rated(entry, reviewer)->recheck_seq, 2);
+    evd_arena_done(&arena);
+}
+END_TEST
+
 START_TEST(a_split_leaves_the_undone_vote_of_another_duplicate) {
     struct evd_study studies[] = THREE_STUDIES;
     evd_arena_init(&arena, EVD_MIB);
@@ -212,6 +232,7 @@ END_TEST
 EVD_TEST_MAIN("domain: merge", opposite_outcomes_become_a_conflict_until_the_split,
               a_merge_conflict_outlasts_other_merges_and_ends_with_a_decision,
               an_undone_vote_counts_as_taking_part_in_the_primary_until_the_split,
+              her_vote_on_a_duplicate_leaves_an_undone_one_whole_but_unrated_until_the_split,
               a_split_leaves_the_undone_vote_of_another_duplicate,
               a_primary_takes_the_further_retrieval_status_until_the_split,
               a_split_takes_back_only_what_nobody_changed_and_no_other_alias_has)
