@@ -2,6 +2,9 @@
 #include "../support/behind.h"
 #include "../support/imports.h"
 
+#include "evidenced/commands/bodies.h"
+#include "evidenced/records/bson.h"
+
 extern const struct evd_command evd_command_apply_import_batch;
 
 #define PAPER(journal)                                                                                                 \
@@ -74,6 +77,36 @@ START_TEST(an_import_waits_for_a_running_search_and_starts_its_own) {
     ck_assert(!evd_uuid_equal(search_of(first), search_of(second)));
     expect_count(0, false);
     end(1);
+}
+END_TEST
+
+START_TEST(an_older_daemon_that_takes_over_is_asked_to_merge_nothing) {
+    struct evd_arena arena;
+    struct evd_find_duplicates_request as_it_reads = {0};
+    evd_arena_init(&arena, EVD_MIB);
+    begin();
+    const evd_uuid import = import_and_search(PAPER("Gait Res"));
+    ck_assert(!BEHIND_READ(&house, operation, import, &arena)->finds_all_duplicates);
+    ck_assert(imports_step_until(&imports, &evd_command_apply_import_batch));
+    const struct evd_text state = BEHIND_READ(&house, operation, search_of(import), &arena)->state;
+    ck_assert(evd_bson_decode(&evd_type_find_duplicates_request, (const uint8_t *)state.bytes, state.size_bytes, &arena,
+                              &as_it_reads) != EVD_DECODED_CORRUPT);
+    ck_assert(as_it_reads.queue_only);
+    end(1);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(an_import_that_an_older_daemon_began_starts_its_search) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    begin();
+    const evd_uuid id = imports_begin(&imports, next_id++, &(struct import_file){.content = PAPER("Gait Res")});
+    struct evd_operation *import = BEHIND_READ(&house, operation, id, &arena);
+    import->finds_all_duplicates = true;
+    BEHIND_REPLACE(&house, operation, import);
+    end(1);
+    evd_arena_done(&arena);
 }
 END_TEST
 
@@ -157,5 +190,7 @@ END_TEST
 
 EVD_TEST_MAIN("commands: import with a duplicate search", the_search_follows_wherever_the_driver_is_replaced,
               an_import_waits_for_a_running_search_and_starts_its_own,
+              an_older_daemon_that_takes_over_is_asked_to_merge_nothing,
+              an_import_that_an_older_daemon_began_starts_its_search,
               searches_that_follow_an_import_wait_for_its_search, cancelling_a_waiting_search_leaves_the_running_one,
               cancelling_the_search_keeps_the_import_unsearched, unsearched_imports_are_counted_beyond_one_page)

@@ -149,19 +149,23 @@ const struct evd_command evd_command_report_import_batch = {
 
 /* Applying. */
 
+static bool finds_duplicates(const struct evd_operation *import) {
+    return import->finds_duplicates || import->finds_all_duplicates;
+}
+
 static void apply_read(struct evd_call *call) {
     struct import_step *state = want_rows(call);
     if (state == NULL) return;
-    if (state->reads.operation->finds_duplicates)
+    if (finds_duplicates(state->reads.operation))
         EVD_WANT(call, OPERATION_SCOPE, evd_duplicate_search_scope(call), &state->search);
     state->refused = evd_study_rows_prepare(&state->rows, true);
 }
 
 /* The search is an operation of its own, so that cancelling it does not undo the import. */
 static void finish(struct evd_call *call, struct evd_operation *import) {
-    const struct evd_duplicate_search_state search = {.import = import->base.id};
+    const struct evd_duplicate_search_state search = {.queue_only = true, .import = import->base.id};
     evd_operation_settle(call, import, EVD_OPERATION_SUCCEEDED);
-    if (import->finds_duplicates)
+    if (finds_duplicates(import))
         import->duplicate_search =
             evd_duplicate_search_begin(call, &evd_plan_duplicate_search, &search, false)->base.id;
 }

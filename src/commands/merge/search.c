@@ -139,8 +139,8 @@ static bool note_future(struct evd_call *call, struct evd_phase_step *step, cons
 
 static void read_pairs(struct evd_call *call, struct evd_phase_step *step, enum evd_pair_state state) {
     const struct evd_duplicate_search_state *search = step->state;
-    const struct evd_workflow *workflow =
-        search->queue_only || state == EVD_PAIR_PROBABLE ? NULL : evd_workflow_read(call);
+    const bool merges = !search->queue_only || !evd_uuid_is_nil(search->import);
+    const struct evd_workflow *workflow = merges && state != EVD_PAIR_PROBABLE ? evd_workflow_read(call) : NULL;
     const struct evd_value equal = {.kind = EVD_VALUE_TEXT,
                                     .text = evd_name_text(&evd_names_pair_state, evd_name_of(state))};
     struct evd_uuid_map taken;
