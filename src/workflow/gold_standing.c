@@ -114,16 +114,15 @@ static struct later_work read_later_work(struct evd_call *call, struct evd_gold_
 }
 
 /*
- * May the caller see disputes that come from colleagues' later work? An addition that she still owes can dispute the
- * gold too, if the reconciler has answered that question.
+ * May the caller see disputes that come from colleagues' later work on this form version? An addition that she still
+ * owes can dispute the gold too, if the reconciler has answered that question. 0 stands for work without additions.
  */
 static bool sees_colleagues(struct evd_call *call, struct evd_gold_cut cut, const struct evd_study *study,
-                            const struct later_work *work) {
+                            const struct later_work *work, int64_t form_version_seq) {
     const evd_uuid form = evd_definition_version(cut.definition)->form;
     if (!evd_view_sees_form_work(call, evd_blinding_read(call, study), study, form)) return false;
-    const struct evd_review_step step =
-        evd_form_step_with(study, form, call->caller,
-                           evd_own_session_read(call, study, form, cut.history, cut.stamp, work->colleagues_form_seq));
+    const struct evd_review_step step = evd_form_step_with(
+        study, form, call->caller, evd_own_session_read(call, study, form, cut.history, cut.stamp, form_version_seq));
     if (!evd_step_is_visible(call->membership, step)) return false;
     return !cut.is_published || !evd_blinding_is_strict(call->membership) ||
            !(step.is_open || work->has_unfinished || evd_step_was_requested_at(study, form, evd_uuid_nil(), cut.stamp));
@@ -179,6 +178,42 @@ static struct evd_items read_differing(struct evd_call *call, struct evd_gold_cu
     return found;
 }
 
+/* The form version whose items the caller had looked for at the cut. May be NULL. */
+static const struct evd_definition *read_own_definition(struct evd_call *call, struct evd_gold_cut cut,
+                                                        const struct evd_gold_subject *subject) {
+    const evd_uuid form = subject->snapshot->form;
+    const struct evd_form_session *head;
+    const struct evd_form_version *version;
+    EVD_WANT(call, FORM_SESSION, evd_study_session_id(subject->study, form, call->caller), &head);
+    evd_reader_fetch(call);
+    if (head == NULL) return NULL;
+    const int64_t sought_seq = evd_session_at(call, head, cut.stamp).sought_seq;
+    EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form, sought_seq), &version);
+    evd_reader_fetch(call);
+    return version == NULL ? NULL : evd_definition_compile(version, evd_call_arena(call));
+}
+
+/* A caller who owes additions sees everybody's disputes of the earlier items, but only her own of the later ones. */
+static struct evd_items read_visible_differing(struct evd_call *call, struct evd_gold_cut cut,
+                                               const struct evd_gold_subject *subject, struct later_work work) {
+    if (sees_colleagues(call, cut, subject->study, &work, work.colleagues_form_seq))
+        return read_differing(call, cut, subject, work.versions);
+    struct evd_items own = {0}, visible = {0};
+    if (!evd_uuid_is_nil(work.own) && !cut.is_published)
+        own = read_differing(call, cut, subject, (struct evd_uuids){&work.own, 1});
+    if (!sees_colleagues(call, cut, subject->study, &work, 0)) return own;
+    const struct evd_items all = read_differing(call, cut, subject, work.versions);
+    const struct evd_definition *answered = all.count > 0 ? read_own_definition(call, cut, subject) : NULL;
+    if (answered == NULL) return own;
+    for (size_t i = 0; i < all.count; i++)
+        if (!evd_item_is_newer(cut.definition, &all.items[i], answered))
+            *EVD_LIST_APPEND(evd_call_arena(call), visible) = all.items[i];
+    for (size_t i = 0; i < own.count; i++)
+        if (evd_item_is_newer(cut.definition, &own.items[i], answered))
+            *EVD_LIST_APPEND(evd_call_arena(call), visible) = own.items[i];
+    return visible;
+}
+
 static struct evd_items read_queried(struct evd_call *call, struct evd_gold_reading *reading,
                                      const struct evd_gold_subject *subject) {
     const struct evd_uuids ids = evd_gold_queried_read(call, reading, subject);
@@ -216,13 +251,11 @@ static struct evd_gold_standing standing_of(struct evd_call *call, struct evd_go
     const struct evd_gold_snapshot *gold = subject->snapshot;
     struct evd_gold_standing standing = {.state = evd_gold_state_read(call, reading, subject, now)};
     const struct evd_session_heads heads = evd_study_sessions_at(call, gold->form, subject->study, now, cut.stamp);
-    struct later_work work = read_later_work(call, cut, gold, heads);
+    const struct later_work work = read_later_work(call, cut, gold, heads);
     if (!work.has_all_inputs || standing.state == EVD_GOLD_OUTDATED) add_withdrawals(call, cut, gold, &standing);
     if (standing.is_withdrawn) return standing;
     if (standing.state != EVD_GOLD_CURRENT) standing.queried = read_queried(call, reading, subject);
-    if (work.versions.count > 0 && !sees_colleagues(call, cut, subject->study, &work))
-        work.versions = (struct evd_uuids){&work.own, !evd_uuid_is_nil(work.own) && !cut.is_published};
-    if (work.versions.count > 0) standing.differing = read_differing(call, cut, subject, work.versions);
+    if (work.versions.count > 0) standing.differing = read_visible_differing(call, cut, subject, work);
     return standing;
 }
 

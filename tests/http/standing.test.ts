@@ -409,6 +409,18 @@ test('a blinded reviewer gets no mark from a colleague’s answers until she has
   await verified(made.review);
 });
 
+test('a lead who owes additions sees a colleague’s dispute of an earlier answer', async () => {
+  const made = await Standing.of(daemon, { strict: true });
+  const cy = await made.third('admin');
+  await made.send(cy, 'complete', flatten(trial(0)));
+  await approve(made.review);
+  await made.publish({ outcomes: ['Death', 'Stroke', 'Bleeding'] }, ASK);
+  const changes = [...(await made.addition(made.ada, 'Bleeding', [6, 3])), ...(await made.change(made.ada, 10, 15))];
+  await made.send(made.ada, 'complete', changes);
+  assert.equal(totalOf(await made.resultFor(cy)), MARKED);
+  assert.deepEqual(await made.markedEffects('', cy), ['First 2001 Death']);
+});
+
 test('a reviewer who sees no colleague’s answers gets marks from her own, and from queries', async () => {
   const made = await Standing.of(daemon, { strict: true });
   const cy = await made.third('admin');
