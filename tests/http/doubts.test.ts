@@ -62,6 +62,21 @@ test('a sheet with -99 as a mean becomes no project until that is answered', asy
   assert.equal(Number(report.analyses[0].totals[0].computed.estimate), -0.8);
 });
 
+test('an answer about -99 also holds in an earlier column, where it could be a number', async () => {
+  const sheet = [
+    LINES[0],
+    'Lund 2020,Change,mm,lower,50,-40,20,50,5,20',
+    'Berg 2019,Change,mm,lower,40,-99,20,40,5,20',
+    'Moe 2021,Change,mm,lower,45,-40,20,45,-99,20',
+  ].join('\n');
+  const { results } = await importFile(daemon, sheet, { [CODE]: 'missing', unreadable: 'skip' });
+  const [{ rows }] = (await results()) as [Schemas['AnalysisResult']];
+  assert.deepEqual(
+    rows.map(({ label, estimate }) => [label, Number(estimate)]),
+    [['Lund 2020', -45]],
+  );
+});
+
 test('such a sheet loads neither results nor studies', async () => {
   const { review, external } = await externalStage();
   const given = [`reviewer=${review.admin.id}`, 'answer=design=parallel'];

@@ -117,7 +117,7 @@ static void resolve(struct questions *questions, size_t at, struct evd_number_ex
     if (answer.size_bytes == 0) answer = evd_load_answer(questions->load, general.bytes);
     if (answer.size_bytes == 0) answer = evd_load_answer(questions->load, "code");
     const bool is_doubtful = evd_missing_code_is_doubtful(found->code, others);
-    found->is_missing = evd_cell_is(answer, "missing") && (is_doubtful || is_rare);
+    found->is_missing = evd_cell_is(answer, "missing") && evd_missing_code_takes_answer(found->code, others);
     if (!is_doubtful || evd_cell_is(answer, "missing;number") || evd_texts_contain(questions->asked, id)) return;
     EVD_LIST_PUT(arena, questions->asked, NULL, &id);
     const struct evd_text heading = evd_text_cut(questions->columns.items[at].name, HEADING_BYTES);

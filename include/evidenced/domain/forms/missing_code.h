@@ -25,4 +25,9 @@ static inline bool evd_missing_code_is_rare(int64_t code) {
     return code < -10;
 }
 
+/** Does the answer that the code is missing apply to a column? Elsewhere the code is a number. */
+static inline bool evd_missing_code_takes_answer(int64_t code, struct evd_number_extent others) {
+    return evd_missing_code_is_rare(code) || evd_missing_code_is_doubtful(code, others);
+}
+
 #endif

@@ -43,9 +43,11 @@ static bool stands_for_nothing(struct evd_sheet_reader *reader, const struct evd
     static struct evd_imported_option options[] = {OPTION("missing", "A missing value"),
                                                    OPTION("number", "A real number")};
     const struct evd_text id = question_id(reader, place->sheet, column, code), *asked = evd_sheet_asked(reader, id);
-    if (asked != NULL && evd_missing_code_is_rare(code)) return equals(*asked, "missing");
-    if (!evd_missing_code_is_doubtful(code, others)) return false;
+    if (!evd_missing_code_takes_answer(code, others)) return false;
     if (asked != NULL) return equals(*asked, "missing");
+    /* A later column may be the one that raises the question. */
+    if (!evd_missing_code_is_doubtful(code, others))
+        return evd_text_equal_ignoring_case(evd_sheet_choice(reader, id), options[0].value);
     const struct evd_imported_question question = {
         .id = id, DOUBT(options, 1), .proposal = evd_missing_code_is_rare(code) ? options[0].value : EVD_TEXT("")};
     const struct evd_text answer =
