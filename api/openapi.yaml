@@ -58740,6 +58740,9 @@ components:
           format: int64
           minimum: 0
           description: Its ongoing studies.
+        syrf:
+          $ref: "#/components/schemas/SyrfReading"
+          description: Only if the file is SyRF's export.
     ProjectPage:
       type: object
       description: One page of projects.
@@ -67791,6 +67794,22 @@ components:
         run:
           $ref: "#/components/schemas/RunSummary"
           description: The run of a script.
+    SyrfReading:
+      type: object
+      description: How SyRF's export was read.
+      properties:
+        chosenControls:
+          type: boolean
+          description: A person chose the control of some cohorts.
+        lastTimes:
+          type: boolean
+          description: The last time that a cohort shares with its control is pooled.
+        missingCodes:
+          type: boolean
+          description: In some column, 999 and 9999 were read as missing.
+        realCodes:
+          type: boolean
+          description: In some column, they were read as numbers.
     TagList:
       type: object
       description: Tags, sorted by name.

@@ -10,6 +10,7 @@ import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { testData } from './support/data.js';
 import { approve } from './support/gold.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
 import { answerList } from './support/recipes.js';
 import { Review } from './support/review.js';
 import { importFile } from './support/revman.js';
@@ -269,6 +270,35 @@ test('what cannot be pooled is listed: codes, errors of 0, modes, medians, IQRs 
     ['Lunda 2020'],
   );
   assert.equal(studies.filter(({ reason }) => reason && reason !== 'notReported').length, 7);
+});
+
+test('999 can be a real mean beside a missing n, and the methods say how the export was read', async () => {
+  const unsized = pair(paper('Vik', 2), 40).map((row) => ({ ...row, NumberOfAnimals: 999 }));
+  const file = syrfFile([...pair(LUND, 999), ...unsized]);
+  const { questions } = await preview(file, { code: 'byColumn' });
+  const [size, mean, ...others] = questions.filter(({ open }) => open);
+  assert.deepEqual(others, []);
+  assert.match(`${size!.text} ${mean!.text}`, /under “NumberOfAnimals”\? .* under “OutcomeAverage”\?/);
+  assert.equal((await send('', file, { code: 'byColumn', [size!.id]: 'missing' })).status, 400);
+
+  const answers = { code: 'byColumn', [size!.id]: 'missing', [mean!.id]: 'number' };
+  const { review, results } = await importFile(daemon, file, answers);
+  assert.deepEqual(comparatorsOf((await results())[0]!), [999]);
+  assert.ok(
+    textOf(await manuscriptOf(review), 'collection').includes(
+      'each treated cohort was paired with the untreated cohort of its experiment that had the same disease models ' +
+        'and co-treatments. Its last time point is the last that it shared with its control. The codes 999 and 9999 ' +
+        'were read as missing values, except in columns where they were real numbers.',
+    ),
+  );
+});
+
+test('the methods say that a person chose controls, and name no rule that was not used', async () => {
+  const file = syrfFile(pair(LUND, 40).map((row, at) => ({ ...row, ExperimentId: `experiment ${at}` })));
+  const answers = { controls: 'choose', 'control:Stroke + Drug': 'Stroke + Saline', times: 'all' };
+  const methods = textOf(await manuscriptOf((await importFile(daemon, file, answers)).review), 'collection');
+  assert.match(methods, /Where that did not single out a control, we chose one\./);
+  assert.doesNotMatch(methods, /last time point|999/);
 });
 
 test('an export that is cut off, empty or without a column is refused with its cause', async () => {

@@ -281,6 +281,14 @@ types:
       excluded: The excluded studies in the file.
       awaiting: Its studies awaiting classification.
       ongoing: Its ongoing studies.
+      syrf: Only if the file is SyRF's export.
+  syrf_reading:
+    description: How SyRF's export was read.
+    members:
+      chosenControls: A person chose the control of some cohorts.
+      lastTimes: The last time that a cohort shares with its control is pooled.
+      missingCodes: In some column, 999 and 9999 were read as missing.
+      realCodes: In some column, they were read as numbers.
 
 schemas:
   Recipe:

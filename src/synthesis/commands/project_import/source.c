@@ -221,6 +221,7 @@ struct evd_project_origin evd_review_source_origin(const struct evd_review_sourc
     const struct evd_imported_review *review = source->project->review;
     struct evd_project_origin origin = {.kind = evd_name_of(kinds[review->kind]),
                                         .file_name = source->file_name,
+                                        .syrf = review->syrf,
                                         .title = evd_text_cut(review->title, EVD_LIMIT_RESULT_NAME_BYTES),
                                         .doi = evd_text_cut(review->doi, EVD_LIMIT_NAME_BYTES),
                                         .published_on = evd_text_cut(review->published_on, DATE_BYTES),

@@ -177,8 +177,11 @@ static size_t ask_for_comparator(const struct pairing *pairing, size_t at) {
     const struct evd_text answer =
         evd_sheet_askf(reader, question, EVD_TEXT_FMT ": which is the %s of “" EVD_TEXT_FMT "”?",
                        EVD_TEXT_ARG(study->label), comparator_word(pairing, at), EVD_TEXT_ARG(study->arms[at].name));
-    for (size_t i = 0; i < study->arm_count && answer.size_bytes > 0; i++)
-        if (relations[i] != UNRELATED && evd_text_equal(answer, id_of(pairing, i))) return i;
+    for (size_t i = 0; i < study->arm_count && answer.size_bytes > 0; i++) {
+        if (relations[i] == UNRELATED || !evd_text_equal(answer, id_of(pairing, i))) continue;
+        reader->review.syrf->has_chosen_controls = true;
+        return i;
+    }
     return EVD_IMPORTED_NONE;
 }
 

@@ -11,7 +11,7 @@
 enum { OFFERED_COLUMNS = 40, SHOWN_BYTES = 80 };
 
 static struct evd_text answer_of(const struct evd_syrf *syrf, const struct evd_syrf_row *row, size_t column) {
-    return syrf->has_missing_codes && evd_syrf_is_missing_code(row->cells[column]) ? EVD_TEXT("") : row->cells[column];
+    return evd_syrf_is_coded_missing(syrf, row, column) ? EVD_TEXT("") : row->cells[column];
 }
 
 static bool is_same_in_each(const struct evd_syrf *syrf, struct evd_syrf_groups groups, size_t column) {

@@ -14,37 +14,55 @@ static bool has_missing_code(const struct evd_syrf *syrf, size_t column) {
     return false;
 }
 
-/*
- * The headings of the columns that have a code for a missing value, with the results' columns first. Empty if there are
- * none.
- */
-static struct evd_text columns_with_codes(const struct evd_syrf *syrf) {
+struct coded_columns {
+    size_t *items;
+    size_t count;
+};
+
+/* The columns that have a 999 or 9999, with the results' columns first. */
+static struct coded_columns columns_with_codes(struct evd_syrf *syrf) {
     static const enum evd_syrf_field fields[] = {EVD_SYRF_ANIMALS, EVD_SYRF_TIME, EVD_SYRF_AVERAGE, EVD_SYRF_ERROR};
-    enum { FIELDS = EVD_COUNT_OF(fields), LISTED = FIELDS + 1 };
-    struct evd_buffer out;
-    size_t count = 0;
-    evd_buffer_init(&out, syrf->reader.arena, 0);
+    enum { FIELDS = EVD_COUNT_OF(fields) };
+    struct coded_columns found = {0};
     for (size_t i = 0; i < FIELDS + syrf->question_count; i++) {
         const size_t column = i < FIELDS ? syrf->columns[fields[i]] : syrf->questions[i - FIELDS];
-        const struct evd_text heading = evd_text_cut(syrf->header->names[column], SHOWN_BYTES);
-        if (has_missing_code(syrf, column) && ++count <= LISTED)
-            evd_buffer_print(&out, "%s“" EVD_TEXT_FMT "”", count > 1 ? ", " : "", EVD_TEXT_ARG(heading));
+        if (has_missing_code(syrf, column)) *EVD_SHEET_APPEND(&syrf->reader, found.items, found.count) = column;
     }
-    if (count > LISTED) evd_buffer_print(&out, " and %zu more", count - LISTED);
-    return evd_buffer_text(&out);
+    return found;
 }
 
-/* SyRF demands a number even where a paper has none, so teams agree on a code. */
+static struct evd_text ask_about_code(struct evd_syrf *syrf, struct evd_imported_question question,
+                                      struct coded_columns columns) {
+    enum { LISTED = 5 };
+    struct evd_buffer headings = evd_buffer_of(syrf->reader.arena, SHOWN_BYTES);
+    for (size_t i = 0; i < columns.count && i < LISTED; i++)
+        evd_buffer_print(&headings, "%s“" EVD_TEXT_FMT "”", i > 0 ? ", " : "",
+                         EVD_TEXT_ARG(evd_text_cut(syrf->header->names[columns.items[i]], SHOWN_BYTES)));
+    if (columns.count > LISTED) evd_buffer_print(&headings, " and %zu more", columns.count - LISTED);
+    return evd_sheet_askf(&syrf->reader, question, "What is a 999 or 9999 under " EVD_TEXT_FMT "?",
+                          EVD_TEXT_ARG(evd_buffer_text(&headings)));
+}
+
+/* SyRF demands a number even where a paper has none, so teams agree on a code. But 999 can also be a real mean. */
 static void ask_about_codes(struct evd_syrf *syrf) {
     static struct evd_imported_option options[] = {OPTION("missing", "A missing value"),
-                                                   OPTION("number", "A real number")};
-    const struct evd_imported_question question = {
-        .id = EVD_TEXT("code"), DOUBT(options, 0), .proposal = options[0].value};
-    const struct evd_text columns = columns_with_codes(syrf);
-    if (columns.size_bytes == 0) return;
-    const struct evd_text answer =
-        evd_sheet_askf(&syrf->reader, question, "What is a 999 or 9999 under " EVD_TEXT_FMT "?", EVD_TEXT_ARG(columns));
-    syrf->has_missing_codes = equals(answer, "missing");
+                                                   OPTION("number", "A real number"),
+                                                   OPTION("byColumn", "That depends on the column")};
+    struct evd_imported_question question = {.id = EVD_TEXT("code"), DOUBT(options, 0), .proposal = options[0].value};
+    struct evd_syrf_reading *reading = syrf->reader.review.syrf;
+    const struct coded_columns columns = columns_with_codes(syrf);
+    if (columns.count == 0) return;
+    const struct evd_text general = ask_about_code(syrf, question, columns);
+    syrf->has_missing_codes = EVD_NEW_ARRAY(syrf->reader.arena, bool, syrf->header->count);
+    question.option_count--;
+    for (size_t *column = columns.items; column < columns.items + columns.count; column++) {
+        question.id = evd_text_print(syrf->reader.arena, "code:999:%zu", *column + 1);
+        const struct evd_text answer =
+            equals(general, "byColumn") ? ask_about_code(syrf, question, (struct coded_columns){column, 1}) : general;
+        syrf->has_missing_codes[*column] = equals(answer, "missing");
+        reading->has_missing_codes |= syrf->has_missing_codes[*column];
+        reading->has_real_codes |= !syrf->has_missing_codes[*column];
+    }
 }
 
 static bool asks_for_shams(const struct evd_definition *form) {
@@ -126,6 +144,7 @@ bool evd_syrf_read(const struct evd_review_file *file, struct evd_arena *arena, 
                    .review = {.kind = EVD_IMPORTED_SHEET,
                               .question_type = EVD_REVIEW_OF_INTERVENTION,
                               .subjects = EVD_SUBJECTS_ANIMALS,
+                              .syrf = EVD_NEW(arena, struct evd_syrf_reading),
                               .numbers_effects = file->takes_effect_numbers},
                    .is_choice_used = EVD_NEW_ARRAY(arena, bool, file->choice_count)}};
     const struct evd_source *source = syrf.reader.source;

@@ -120,6 +120,7 @@ void evd_syrf_ask_about_times(struct evd_syrf *syrf) {
     }
     syrf->takes_all_times =
         equals(evd_sheet_askf(&syrf->reader, question, "Which time points are pooled? All are imported."), "all");
+    syrf->reader.review.syrf->takes_last_times = !syrf->takes_all_times;
     if (!syrf->takes_all_times) syrf->reader.review.pooled_time = EVD_TEXT(LAST_TIME);
 }
 

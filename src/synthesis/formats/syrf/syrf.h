@@ -70,7 +70,7 @@ struct evd_syrf {
     struct evd_syrf_groups studies;            /* parallel to the review's, with the rows that are taken */
     struct evd_syrf_description *descriptions; /* parallel to the review's characteristics */
     size_t grouping;                           /* the column that names the outcomes */
-    bool has_missing_codes;                    /* 999 stands for a missing value */
+    bool *has_missing_codes;                   /* by column: 999 stands for a missing value */
     bool takes_all_times;
     bool takes_shams; /* the form asks for an arm's */
     struct evd_sheet_names outcomes, procedures, labels;
@@ -100,6 +100,13 @@ static inline bool evd_syrf_is_missing_code(struct evd_text text) {
     const bool may_be = count_char(head(text, 6), '9') >= 3 && span(text, "0123456789.eE+-") == text.size_bytes;
     const double value = may_be ? fabs(evd_sheet_double(text)) : 0;
     return value == 999 || value == 9999;
+}
+
+/** Has a person said that this cell's number stands for a missing value? */
+static inline bool evd_syrf_is_coded_missing(const struct evd_syrf *syrf, const struct evd_syrf_row *row,
+                                             size_t column) {
+    return syrf->has_missing_codes != NULL && column != EVD_IMPORTED_NONE && syrf->has_missing_codes[column] &&
+           evd_syrf_is_missing_code(row->cells[column]);
 }
 
 /* table.c */

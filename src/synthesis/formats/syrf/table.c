@@ -192,7 +192,7 @@ struct evd_text evd_syrf_label(const struct evd_syrf *syrf, const struct evd_syr
 struct evd_text evd_syrf_number(const struct evd_syrf *syrf, const struct evd_syrf_row *row,
                                 enum evd_syrf_field field) {
     struct evd_text text = evd_syrf_cell(syrf, row, field);
-    if (syrf->has_missing_codes && evd_syrf_is_missing_code(text)) return EVD_TEXT("");
+    if (evd_syrf_is_coded_missing(syrf, row, syrf->columns[field])) return EVD_TEXT("");
     if (syrf->reader.mark == EVD_MARK_COMMA && evd_decimal_mark_in_doubt(text) == EVD_MARK_POINT)
         text = evd_decimal_mark_resolve(text, false, syrf->reader.arena);
     return evd_sheet_plain_number(&syrf->reader, text);

@@ -352,7 +352,8 @@ struct evd_imported_review {
     size_t analysis_count;
     const struct evd_imported_comparison *comparisons; /* only these are proposed, in this order; none: any */
     size_t comparison_count;
-    struct evd_text pooled_time; /* the only time of the proposed correlated rows; empty: all but the baseline */
+    struct evd_text pooled_time;   /* the only time of the proposed correlated rows; empty: all but the baseline */
+    struct evd_syrf_reading *syrf; /* NULL for other files */
     struct evd_imported_size findings[EVD_IMPORTED_FINDINGS];
     size_t finding_count;
     struct evd_imported_omission *omissions;

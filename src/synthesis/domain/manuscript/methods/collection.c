@@ -295,6 +295,19 @@ static void write_items(const struct evd_methods *methods, struct evd_builder *b
     }
 }
 
+static void add_syrf_reading(const struct evd_syrf_reading *syrf, struct evd_builder *builder) {
+    evd_builder_paragraph(builder);
+    evd_builder_print(builder,
+                      "When the data were imported from SyRF, each treated cohort was paired with the untreated cohort "
+                      "of its experiment that had the same disease models and co-treatments. %s",
+                      syrf->has_chosen_controls ? "Where that did not single out a control, we chose one. " : "");
+    if (syrf->takes_last_times)
+        evd_builder_print(builder, "Its last time point is the last that it shared with its control. ");
+    if (syrf->has_missing_codes)
+        evd_builder_print(builder, "The codes 999 and 9999 were read as missing values%s. ",
+                          syrf->has_real_codes ? ", except in columns where they were real numbers" : "");
+}
+
 void evd_methods_write_collection(const struct evd_methods *methods, struct evd_builder *builder) {
     const struct evd_text contact = methods->protocol->statements->author_contact;
     evd_prose_section(builder, 2, "collection", "Data collection process");
@@ -311,6 +324,7 @@ void evd_methods_write_collection(const struct evd_methods *methods, struct evd_
         add_settlements(form, builder);
         evd_builder_end_supplement(builder);
     }
+    if (methods->origin != NULL && methods->origin->syrf != NULL) add_syrf_reading(methods->origin->syrf, builder);
     evd_prose_lines(builder, contact);
     if (methods->authors_asked > 0) {
         evd_builder_paragraph(builder);
