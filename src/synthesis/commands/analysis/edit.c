@@ -13,6 +13,8 @@
 #include "evidenced/synthesis/domain/imported/doubts.h"
 #include "evidenced/synthesis/domain/manuscript/analyses.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
+#include "evidenced/workflow/glossary.h"
+#include "evidenced/workflow/history.h"
 #include "synthesis/commands/omitted.h"
 
 #include <assert.h>
@@ -38,12 +40,15 @@ struct edit {
     bool is_bias_form_unknown;
 };
 
-static void complete_new(struct evd_call *call, struct edit *edit, struct evd_request_naming naming) {
+static void complete_new(struct evd_call *call, struct edit *edit, struct evd_request_naming naming,
+                         const struct evd_workflow *workflow) {
     const struct evd_analysis *whole =
         evd_analysis_find(naming.plan, evd_analysis_main_of(naming.plan, edit->definition));
+    const struct evd_uuids staged = evd_forms_in_stages(workflow, naming.arena);
     const struct evd_analysis_context context = {.methods = evd_review_methods_of(edit->plan),
                                                  .main_analysis = whole == NULL ? NULL : whole->definition,
                                                  .glossary = naming.glossary,
+                                                 .staged_forms = staged,
                                                  .level = evd_call_level(call)};
     const struct evd_texts given = evd_json_members_given(call->body, "definition", naming.arena);
     *edit->definition = evd_definition_with_defaults(edit->definition, given, context, naming.arena);
@@ -56,7 +61,9 @@ static void identify(struct evd_call *call, struct edit *edit) {
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_uuids forms = {edit->definition == NULL ? NULL : &edit->definition->form,
                                     edit->definition != NULL};
-    const struct evd_glossary *glossary = evd_plan_glossary_read(call, edit->plan, forms);
+    const struct evd_workflow *workflow = evd_workflow_at(call, INT64_MAX);
+    const struct evd_uuids all_forms = evd_plan_forms(edit->plan, evd_glossary_forms(workflow, forms, arena), arena);
+    const struct evd_glossary *glossary = evd_glossary_read(call, all_forms, INT64_MAX, NULL);
     if (glossary == NULL) {
         edit->plan = NULL;
         return;
@@ -68,7 +75,7 @@ static void identify(struct evd_call *call, struct edit *edit) {
     const struct evd_analysis *stored = evd_analysis_find(naming.plan, call->ids.analysis);
     edit->replaced = stored == NULL ? NULL : stored->definition;
     edit->definition = evd_definition_identify(edit->definition, edit->replaced, naming);
-    if (edit->base_version == 0) complete_new(call, edit, naming);
+    if (edit->base_version == 0) complete_new(call, edit, naming, workflow);
     if (edit->replaced != NULL && evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS)
         evd_definition_keep_rows(edit->definition, edit->replaced,
                                  evd_json_members_given(call->body, "definition", arena));

@@ -232,16 +232,11 @@ static struct evd_analysed_form survey_form(struct survey *survey, const struct 
     return view;
 }
 
-/* The form itself, or else the only one that judges bias. */
-static evd_uuid bias_form_for(const struct evd_form_data *form, const struct evd_review_data *data) {
-    evd_uuid found = evd_uuid_nil();
-    if (form->tool_count > 0) return form->id;
-    for (const struct evd_form_data *each = data->forms; each != NULL; each = each->next) {
-        if (each->tool_count == 0) continue;
-        if (!evd_uuid_is_nil(found)) return evd_uuid_nil();
-        found = each->id;
-    }
-    return found;
+static evd_uuid bias_form_for(evd_uuid form, const struct evd_review_data *data, struct evd_arena *arena) {
+    struct evd_uuids judging = {0};
+    for (const struct evd_form_data *each = data->forms; each != NULL; each = each->next)
+        if (each->tool_count > 0) *EVD_LIST_APPEND(arena, judging) = each->id;
+    return evd_bias_form_choose(form, judging);
 }
 
 /* By what factor two follow-ups differ. Infinite unless both are lengths of time. */
@@ -340,7 +335,7 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
         .ratio_of_means = measure->is_standardised && 2 * group->ratios_of_means > group->giving[measure->stored],
         .unit = group->units.items[0]->term.name,
         .better = evd_name_of(usual_direction(group, group->units.items[0]->term)),
-        .bias_form = bias_form_for(group->form, data)};
+        .bias_form = bias_form_for(group->form->id, data, arena)};
     if (measure->change_scores == EVD_CHANGES_APART &&
         group->scores[EVD_SCORE_CHANGE] > group->scores[EVD_SCORE_FINAL] + group->scores[EVD_NONE_OF_score_type])
         definition.score = evd_name_of(EVD_SCORE_CHANGE);

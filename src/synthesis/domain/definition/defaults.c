@@ -47,17 +47,17 @@ static struct evd_text listed_unit(const struct evd_analysis_definition *definit
     return listed == NULL ? EVD_TEXT("") : evd_glossary_unit(listed);
 }
 
-/* The form itself, or else the only one that judges bias. */
-static evd_uuid bias_form_for(evd_uuid form, const struct evd_glossary *glossary) {
-    evd_uuid found = evd_uuid_nil();
-    size_t count = 0;
-    for (const struct evd_glossary_form *each = glossary->forms; each != NULL; each = each->next) {
-        if (!each->judges_bias) continue;
-        if (evd_uuid_equal(each->id, form)) return form;
-        found = each->id;
-        count++;
-    }
-    return count == 1 ? found : evd_uuid_nil();
+evd_uuid evd_bias_form_choose(evd_uuid form, struct evd_uuids judging) {
+    if (evd_uuids_contain(judging, form)) return form;
+    return judging.count == 1 ? judging.items[0] : evd_uuid_nil();
+}
+
+static evd_uuid bias_form_for(evd_uuid form, struct evd_analysis_context context, struct evd_arena *scratch) {
+    struct evd_uuids judging = {0};
+    for (const struct evd_glossary_form *each = context.glossary->forms; each != NULL; each = each->next)
+        if (each->judges_bias && (evd_uuid_equal(each->id, form) || evd_uuids_contain(context.staged_forms, each->id)))
+            *EVD_LIST_APPEND(scratch, judging) = each->id;
+    return evd_bias_form_choose(form, judging);
 }
 
 struct evd_analysis_definition evd_definition_with_defaults(const struct evd_analysis_definition *definition,
@@ -69,7 +69,7 @@ struct evd_analysis_definition evd_definition_with_defaults(const struct evd_ana
     if (context.glossary != NULL) {
         const struct evd_text unit = listed_unit(&next, context.glossary, scratch);
         if (omits(given, "unit") && unit.size_bytes > 0) next.unit = unit;
-        if (omits(given, "biasFormId")) next.bias_form = bias_form_for(next.form, context.glossary);
+        if (omits(given, "biasFormId")) next.bias_form = bias_form_for(next.form, context, scratch);
     }
     if (omits(given, "predictionInterval"))
         next.prediction = main_analysis != NULL ? main_analysis->prediction : evd_name_of(EVD_PREDICTION_T);

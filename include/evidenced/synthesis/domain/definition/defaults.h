@@ -13,8 +13,12 @@ struct evd_analysis_context {
     const struct evd_review_methods *methods;
     const struct evd_analysis_definition *main_analysis; /* of a subgroup or sensitivity analysis, or NULL */
     const struct evd_glossary *glossary; /* for the listed unit and the form that judges bias; may be NULL */
+    struct evd_uuids staged_forms;       /* the glossary may have others, which no report reads */
     int level;                           /* of the store, which gets no default that it cannot hold */
 };
+
+/** Of the staged forms that judge bias: `form` itself, or else the only one. Otherwise nil. */
+evd_uuid evd_bias_form_choose(evd_uuid form, struct evd_uuids judging);
 
 /** `given` has the keys of the request's members. One that is null or false is given too, and gets no default. */
 struct evd_analysis_definition evd_definition_with_defaults(const struct evd_analysis_definition *definition,

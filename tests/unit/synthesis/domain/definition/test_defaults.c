@@ -39,6 +39,19 @@ START_TEST(a_sensitivity_analysis_takes_the_choices_of_its_main_analysis) {
 }
 END_TEST
 
+START_TEST(a_form_that_has_left_every_stage_does_not_judge_a_new_analysis) {
+    struct evd_glossary_form former = {.id = {{1}}, .judges_bias = true},
+                             staged = {.id = {{2}}, .judges_bias = true, .next = &former};
+    const struct evd_glossary glossary = {.forms = &staged};
+    struct evd_analysis_context context = {.methods = &reml, .glossary = &glossary};
+    evd_arena_init(&arena, EVD_MIB);
+    ck_assert(evd_uuid_is_nil(completed(EVD_EFFECT_RR, "name", context).bias_form));
+    context.staged_forms = (struct evd_uuids){&staged.id, 1};
+    ck_assert(evd_uuid_equal(completed(EVD_EFFECT_RR, "name", context).bias_form, staged.id));
+    evd_arena_done(&arena);
+}
+END_TEST
+
 START_TEST(a_new_analysis_sorts_new_names_only_into_its_sides) {
     struct evd_intervention interventions[] = {
         {.id = EVD_TEXT("other")}, {.id = EVD_TEXT("drug")}, {.id = EVD_TEXT("placebo")}, {.id = EVD_TEXT("new")}};
@@ -64,4 +77,5 @@ END_TEST
 EVD_TEST_MAIN("domain: a new analysis", a_proportion_gets_the_glmm_unless_the_request_has_that_member,
               no_default_needs_a_higher_level_than_the_stores,
               a_sensitivity_analysis_takes_the_choices_of_its_main_analysis,
+              a_form_that_has_left_every_stage_does_not_judge_a_new_analysis,
               a_new_analysis_sorts_new_names_only_into_its_sides)
