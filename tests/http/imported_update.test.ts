@@ -141,6 +141,17 @@ test('a renamed analysis keeps its number, unless the new name has one', async (
   assert.equal((await titles())[2], 'Analysis 2.1. Abscess');
 });
 
+test('deleting analysis 1.1 renumbers no other', async () => {
+  const { review, get } = await updating();
+  const [{ id, version }] = (await get('/analyses')).items;
+  await body(review.admin.post(`${review.path}/analyses/${id}/delete`, { baseVersion: version }));
+  const { sections } = await manuscriptOf(review);
+  assert.deepEqual(sections.flatMap(({ title, analysisId }) => (analysisId ? title.replace(/:.*/, '') : [])).sort(), [
+    'Analysis 1.2. Pain by blinding',
+    'Analysis 1.3. Quinsy',
+  ]);
+});
+
 test('the changes name the subgroup that moved under a total, and no other', async () => {
   const { aas, changes, replace } = await updating();
   for (let copy = 0; copy < 2; copy++) await replace(aas, 21, 12);

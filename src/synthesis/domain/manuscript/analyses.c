@@ -20,14 +20,16 @@ struct evd_text evd_analysis_kept_number(const struct evd_analysis *stored,
 }
 
 /*
- * Do the titles begin with distinct analysis numbers? The first must be 1.1, because a title may also begin with a
- * dose.
+ * Do the titles begin with distinct analysis numbers? A title may also begin with a dose, so the first must be 1.1
+ * unless the review came with its numbers.
  */
 static bool have_own_numbers(struct evd_written_analyses analyses) {
     for (size_t i = 0; i < analyses.count; i++)
         for (size_t at = 0; at < i && analyses.items[i].number.size_bytes > 0; at++)
             if (evd_text_equal(analyses.items[at].number, analyses.items[i].number)) return false;
-    return analyses.count > 0 && evd_text_equal(analyses.items[0].number, EVD_TEXT("1.1"));
+    if (analyses.count == 0) return false;
+    const struct evd_text first = analyses.items[0].number;
+    return analyses.are_imported ? first.size_bytes > 0 : evd_text_equal(first, EVD_TEXT("1.1"));
 }
 
 /* The 4 of "4.8", or 0. */
