@@ -53,6 +53,22 @@ async function network() {
   return { review, analysisId, script };
 }
 
+test('a script without a run, or with an outdated one, is an open finding of the manuscript', async () => {
+  const { review, script } = await network();
+  const open = async () =>
+    textOf(await manuscriptOf(review), 'open-findings').match(/Syntheses without a result|Outside results that/g);
+  assert.deepEqual(await findingsOf(review, 'synthesisWithoutResult'), [
+    'The network: Add a run of its script, or type its result.',
+  ]);
+  assert.deepEqual(await open(), ['Syntheses without a result']);
+
+  await script.run({ 'values.csv': VALUES });
+  assert.equal(await open(), null);
+
+  await correct(review, review.studies[2]!, 'events', 12, 22);
+  assert.deepEqual(await open(), ['Outside results that']);
+});
+
 test('the folder has each input with its descriptions, and a starter until a run has scripts', async () => {
   const { review, analysisId, script } = await network();
   const inputs: Schemas['ScriptInputInput'][] = [

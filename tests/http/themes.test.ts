@@ -193,10 +193,13 @@ test('a synthesis with too many statements is left out and named, and hides no o
   const found = findings.filter(({ kind }) => /Result$/.test(kind));
   assert.deepEqual(
     found.map(({ kind }) => kind),
-    ['outdatedOutsideResult', 'synthesisWithoutResult', 'rowWithoutResult'],
+    ['outdatedOutsideResult', 'synthesisWithoutResult', 'synthesisWithoutResult', 'rowWithoutResult'],
   );
-  assert.equal(found[1]!.analysisId, id);
-  assert.match(found[1]!.detail!, /^Why patients stop treatment: .*5,?000 statements/);
+  assert.equal(found.find(({ cause }) => cause === 'noRun')!.analysisId, outsideResultId);
+  assert.match(
+    found.find(({ analysisId }) => analysisId === id)!.detail!,
+    /^Why patients stop treatment: .*5,?000 statements/,
+  );
   assert.deepEqual(await problems(), []);
 
   const reason = 'The limit is 5000 statements in a synthesis of themes.';

@@ -199,7 +199,7 @@ export const KINDS: Record<string, Kind> = {
   uncountedSessions: { label: 'A completed form no longer counts', fix: page('Update the forms', 'my-forms') },
   outdatedOutsideResult: { label: 'The result is outdated', fix: inSynthesis('Open the result') },
   textToReread: { label: 'Its results have changed since its text was written', fix: inSynthesis('Reread the text') },
-  synthesisWithoutResult: { label: 'The synthesis cannot be computed', fix: inSynthesis('Open the synthesis') },
+  synthesisWithoutResult: { label: 'The synthesis has no result', fix: inSynthesis('Open the synthesis') },
   figureLeftOut: { label: 'The figure is left out', fix: inSynthesis('Replace the figure') },
   reviewTooLarge: {
     area: 'Manuscript',

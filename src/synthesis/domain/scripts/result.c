@@ -197,6 +197,12 @@ static void note_text_to_reread(const struct evd_synthesis_result *result, struc
 
 void evd_script_add_findings(const struct evd_synthesis_result *result, struct evd_checks *checks) {
     const struct evd_script_result *script = result->script;
+    if (!script->has_run)
+        add_finding(result,
+                    (struct evd_checklist_case){.kind = EVD_CHECKLIST_SYNTHESIS_WITHOUT_RESULT,
+                                                .cause = "noRun",
+                                                .detail = EVD_TEXT("Add a run of its script, or type its result.")},
+                    checks);
     for (size_t i = 0; i < script->figures.count; i++) {
         const struct evd_run_figure *figure = &script->figures.items[i];
         note_left_out(result, figure->file, figure->left_out, figure->lacks_room, checks);
