@@ -31,28 +31,25 @@ story('a later screening states its Maybe rule, for which a daemon of 0.9.0 has 
   assert.equal(profile.agreement.unsureIsConflict, true);
 });
 
-story(
-  'saving the criteria as they are shown lets their stage follow another screening, and a rewording does not',
-  async () => {
-    const review = await Review.create(daemon);
-    const stages = `${review.path}/stages`;
-    const { id } = await posted(review.admin, stages, {
-      name: 'Full text',
-      profile: { ...SINGLE, criteria: 'Adults' },
-    });
+story('only a tick confirms that Maybes include, which lets their stage follow another screening', async () => {
+  const review = await Review.create(daemon);
+  const stages = `${review.path}/stages`;
+  const { id } = await posted(review.admin, stages, { name: 'Full text', profile: { ...SINGLE, criteria: 'Adults' } });
+  const sent: unknown[] = [];
+  async function save(edit: (page: Page) => Promise<void>) {
     const page = await open(review.admin, `/projects/${review.project}/protocol`);
     await click(page, 'Edit the criteria');
-    await page.getByLabel('Eligibility criteria').fill('Adults only');
+    await edit(page);
     const published = page.waitForResponse((each) => each.url().endsWith('/publications'));
-    const { definition } = await sentBy(page, 'Save', '/draft');
-    assert.equal(definition.agreement.unsureIsConflict, undefined);
+    sent.push((await sentBy(page, 'Save', '/draft')).definition.agreement.unsureIsConflict);
     await published;
-    const again = await open(review.admin, `/projects/${review.project}/protocol`);
-    await click(again, 'Edit the criteria');
-    await sentBy(again, 'Save', '/publications');
+  }
+  await save(async () => {});
+  await save((page) => page.getByLabel('Eligibility criteria').fill('Adults only'));
+  await save((page) => page.getByLabel('Confirm that Maybes alone include').check());
+  assert.deepEqual(sent, [undefined, undefined, false]);
 
-    const { profile: requiresInclude } = await Screening.add(review, SINGLE);
-    await posted(review.admin, `${stages}/${id}/settings`, { baseVersion: 1, requiresInclude });
-    assert.equal((await read(review, `/stages/${id}`)).requiresInclude, requiresInclude);
-  },
-);
+  const { profile: requiresInclude } = await Screening.add(review, SINGLE);
+  await posted(review.admin, `${stages}/${id}/settings`, { baseVersion: 1, requiresInclude });
+  assert.equal((await read(review, `/stages/${id}`)).requiresInclude, requiresInclude);
+});

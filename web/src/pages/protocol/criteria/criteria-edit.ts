@@ -2,7 +2,7 @@
 import { useLayoutEffect } from 'preact/hooks';
 import { rebaseCriteria } from '../../../rules/rebase-criteria';
 import { useUnsent } from '../../../ui/unsent';
-import { isSame, tidied, type Definition, type Edited, type Profile } from './criteria';
+import { isEdited, isSame, tidied, type Definition, type Edited, type Profile } from './criteria';
 
 /** `base` is the version at the first edit. `from` is what `definition` is an edit of. */
 type Unsent = { base: number; from: Definition; definition: Definition };
@@ -32,7 +32,7 @@ export function useCriteriaEdit(view: Profile): CriteriaEdit {
 
   function change(changes: Partial<Definition>) {
     const edited = { ...definition, ...changes };
-    if (isSame(edited, stored)) discard();
+    if (!isEdited(edited, stored)) discard();
     else setUnsent({ base: unsent?.base ?? view.publishedVersion, from: stored, definition: edited });
   }
 

@@ -3,7 +3,7 @@ import type { OperationView, Schemas } from '@evidenced/client';
 import { BRIEFLY, problemOf, type ProjectApi } from '../../../api/project-api';
 import { refreshReads } from '../../../api/query';
 import { listedIfCutOff } from '../../../api/unfinished';
-import { isSame, tidied, type Edited, type Profile } from './criteria';
+import { isEdited, tidied, type Edited, type Profile } from './criteria';
 import { votesPolicyOf } from './votes-policy-field';
 
 export type Preview = {
@@ -33,17 +33,11 @@ async function baseOf(api: ProjectApi, view: Profile): Promise<number> {
   return latest.version;
 }
 
-/** Saving the criteria as they are shown confirms their Maybe rule. An edit of something else, such as a typo, does not. */
-const withMaybeRule = ({ view, definition }: Edited): Edited => ({
-  view,
-  definition: { ...definition, agreement: { unsureIsConflict: false, ...definition.agreement } },
-});
-
 /** Of those that changed, or else of all: publishing unchanged criteria can have the studies screened again. */
 export async function previewCriteria(api: ProjectApi, edits: Edited[], onProgress: OnProgress): Promise<Preview[]> {
   const all = edits.map(({ view, definition }) => ({ view, definition: tidied(definition) }));
-  const changed = all.filter(({ view, definition }) => !isSame(definition, view.definition));
-  const chosen = changed.length > 0 ? changed : all.map(withMaybeRule);
+  const changed = all.filter(({ view, definition }) => isEdited(definition, view.definition));
+  const chosen = changed.length > 0 ? changed : all;
   if (chosen.some(({ definition }) => definition.reasonRequired && !definition.exclusionReasons?.length))
     throw new Error('Add an exclusion reason, or do not require one.');
   const bases = await Promise.all(chosen.map(({ view }) => baseOf(api, view)));

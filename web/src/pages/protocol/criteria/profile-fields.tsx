@@ -1,14 +1,14 @@
 // The fields of profiles that have the same criteria. What they share is asked once.
 import { Choice, Field } from '../../../ui/controls';
-import { namesOf, runsOf, shares } from './criteria';
+import { confirmsMaybes, namesOf, runsOf, shares } from './criteria';
 import type { CriteriaEdit } from './criteria-edit';
 import { LabelList } from '../../../components/definitions/label-list';
 import { VersionBadge } from '../../../components/definitions/version-badge';
 
 const AGREEMENT_RULES = [
   ['reasonsMustMatch', 'Different exclusion reasons are a conflict'],
-  ['unsureIsConflict', 'Maybes alone are a conflict, not an inclusion'],
   ['consensus', 'By consensus: people may resolve conflicts that they voted on'],
+  ['unsureIsConflict', 'Maybes alone are a conflict, not an inclusion'],
 ] as const;
 
 /** Random, because a reason with the id of a removed one, in any of the stages, would take over its votes. */
@@ -41,7 +41,7 @@ export function ProfileFields({ edits }: { edits: CriteriaEdit[] }) {
         </div>
       </div>
       <div class="columns">
-        {edits.map(({ view, definition: { agreement, reasonRequired = false }, change }) => (
+        {edits.map(({ view, definition, definition: { agreement, reasonRequired = false }, change }) => (
           <fieldset key={view.id} class="stack tight">
             <legend>
               Rules of “{view.name}” <VersionBadge version={view.publishedVersion} />
@@ -57,6 +57,18 @@ export function ProfileFields({ edits }: { edits: CriteriaEdit[] }) {
                 {label}
               </Choice>
             ))}
+            {!agreement.unsureIsConflict && (
+              <Choice
+                checked={confirmsMaybes(definition)}
+                onChange={() =>
+                  change({
+                    agreement: { ...agreement, unsureIsConflict: confirmsMaybes(definition) ? undefined : false },
+                  })
+                }
+              >
+                Confirm that Maybes alone include, even after another screening
+              </Choice>
+            )}
           </fieldset>
         ))}
       </div>
