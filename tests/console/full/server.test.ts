@@ -136,6 +136,8 @@ test('an administrator tells namesakes apart, and loads a complete copy for one 
   const review = await Review.ready(daemon, 3);
   const namesakes = [new Caller(daemon), new Caller(daemon)] as const;
   for (const kim of namesakes) await body(kim.ask('PUT', '/v1/me', { body: { name: 'Kim Lee' } }));
+  const members = [await review.member('reviewer'), await review.member('reviewer')];
+  for (const jo of members) await body(jo.ask('PUT', '/v1/me', { body: { name: 'Jo Park' } }));
   const buffer = readFileSync(dump(review));
   const ada = await newProfile(browser);
   await ada.goto(owner.url);
@@ -158,6 +160,7 @@ test('an administrator tells namesakes apart, and loads a complete copy for one 
   await choose(buffer);
   await click(ada, 'Load the project');
   await sees(ada, 'or nobody could open it');
+  for (const { id } of members) await sees(card(ada, 'Load a project'), `Jo Park (Member ${id.slice(0, 8)})`);
   const [stranger, lead] = namesakes;
   await card(ada, 'Load a project').getByLabel('Administrator').selectOption(lead.id);
   await audit(ada, 'server-load');

@@ -25,6 +25,13 @@ function linksOf(members: Member[], accounts: Map<string, string>): string[] {
   return linked.map(({ id }) => `${id}=${accounts.get(id) || 'none'}`);
 }
 
+/** Namesakes get their ids, because the chosen account sees that member's votes. */
+function labelOf({ id, name }: Member, members: Member[]): string {
+  const handle = `Member ${id.slice(0, 8)}`;
+  if (name === undefined) return handle;
+  return members.some((other) => other.id !== id && other.name === name) ? `${name} (${handle})` : name;
+}
+
 /** Asks who signs in as each member of a project that is about to be loaded. */
 export function LoadForm({ preview: { name, members }, people, onLoad }: Props) {
   const [accounts, setAccounts] = useState(new Map(members.map(({ id, accountId = '' }) => [id, accountId])));
@@ -41,8 +48,8 @@ export function LoadForm({ preview: { name, members }, people, onLoad }: Props) 
       <p>
         Who continues each member’s work in “{name}”? That account gets their roles, and sees their votes and drafts.
       </p>
-      {members.map(({ id, name: member, roles, accountId }) => (
-        <Field key={id} label={member ?? `Member ${id.slice(0, 8)}`} hint={roles.map((role) => ROLES[role]).join(', ')}>
+      {members.map(({ id, roles, accountId }, at) => (
+        <Field key={id} label={labelOf(members[at]!, members)} hint={roles.map((role) => ROLES[role]).join(', ')}>
           <select
             value={accounts.get(id)}
             onChange={(event) => setAccounts(new Map(accounts).set(id, event.currentTarget.value))}
