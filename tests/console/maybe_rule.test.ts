@@ -48,6 +48,8 @@ story('only a tick confirms that Maybes include, which lets their stage follow a
   await save((page) => page.getByLabel('Eligibility criteria').fill('Adults only'));
   await save((page) => page.getByLabel('Confirm that Maybes alone include').check());
   assert.deepEqual(sent, [undefined, undefined, false]);
+  // Otherwise the editor would take the stored criteria for edited.
+  assert.equal((await read(review, '/profiles')).items[0].definition.agreement.unsureIsConflict, undefined);
 
   const { profile: requiresInclude } = await Screening.add(review, SINGLE);
   await posted(review.admin, `${stages}/${id}/settings`, { baseVersion: 1, requiresInclude });
