@@ -45,7 +45,7 @@ struct evd_edge {
 };
 
 /* The state of a request that waits for an operation. LOOKING: it is reading the operation's status. PARKED: it is
- * idle. OVER: the operation has settled or the wait has timed out. */
+ * idle. OVER: the operation has settled or a pause of the wait has ended. */
 enum evd_edge_waiting { EVD_EDGE_LOOKING, EVD_EDGE_PARKED, EVD_EDGE_OVER };
 
 /* One request, in its exchange's arena. */
@@ -72,7 +72,8 @@ struct evd_edge_request {
     struct evd_arena overdue_arena; /* holds that response, because the worker still uses the other arenas */
 
     /* For a request that waits for an operation to settle; see edge_wait.c. */
-    int64_t wait_s; /* 0: it does not wait */
+    int64_t wait_s;        /* 0: it does not wait */
+    int64_t wait_began_ms; /* monotonic */
     struct evd_operation_waiter waiter;
     atomic_int waiting; /* enum evd_edge_waiting */
     struct evd_task look_task;

@@ -6,16 +6,22 @@
  *
  * A look is a read of that status: the GET of the operation's URL, run for the same caller.
  *
- *   done ► register ► look ─ settled ────────────────────────► respond
- *                      │ not yet                                  ▲
- *                      ▼                                          │
- *                   (parked) ► the wait is over ► look once more ─┘
+ *   done ► register ► look ─ settled, or not found ──────────► respond
+ *             ▲        │ not yet                                  ▲
+ *             │        ▼                                          │
+ *             │     (parked) ► the wait is over ► look once more ─┘
+ *             │        │
+ *             └────────┘ a pause is over
  *
- * The request registers as a waiter before its first look, so it cannot miss an operation that settles in between. If a
+ * The request registers as a waiter before each look, so it cannot miss an operation that settles in between. If a
  * look is refused, the response is the first call's receipt.
  *
- * The wait and a look may end at the same time, on two threads. Both change `waiting` atomically. If the end of the
- * wait finds PARKED, it starts the last look. Otherwise it leaves OVER, which the running look finds when it ends.
+ * Only the daemon that drives an operation notifies its waiters. Any daemon may be that one, so the wait is divided
+ * into pauses, with a look after each. A pause is a quarter of the time waited so far, between 0.1 and 1 second. An
+ * operation that another daemon ends after 2 seconds is seen by 2.5, and a wait of 30 seconds takes about 40 looks.
+ *
+ * A pause and a look may end at the same time, on two threads. Both change `waiting` atomically. If the end of the
+ * pause finds PARKED, it starts the next look. Otherwise it leaves OVER, which the running look finds when it ends.
  */
 #include "edge_private.h"
 
@@ -25,6 +31,8 @@
 #include "evidenced/runtime/runtime.h"
 
 #define LOCATION_BYTES (2 * EVD_UUID_TEXT_BYTES + 40)
+
+enum { SHORTEST_PAUSE_MS = 100, LONGEST_PAUSE_MS = 1000, PAUSE_DIVISOR = 4 };
 
 /* Parsing the Prefer header. */
 
@@ -157,15 +165,37 @@ static void look_soon(struct evd_edge_request *request) {
     evd_runtime_go_on(atomic_load(&request->edge->runtime), &request->look_task);
 }
 
+static int64_t wait_end_ms(const struct evd_edge_request *request) {
+    return request->wait_began_ms + request->wait_s * 1000;
+}
+
+/* Registers the request as a waiter until its next look. The caller then runs a look. */
+static void begin_pause(struct evd_edge_request *request, int64_t now_ms) {
+    int64_t pause_ms = (now_ms - request->wait_began_ms) / PAUSE_DIVISOR;
+    if (pause_ms < SHORTEST_PAUSE_MS) pause_ms = SHORTEST_PAUSE_MS;
+    if (pause_ms > LONGEST_PAUSE_MS) pause_ms = LONGEST_PAUSE_MS;
+    request->waiter.deadline_ms = now_ms + pause_ms < wait_end_ms(request) ? now_ms + pause_ms : wait_end_ms(request);
+    atomic_store(&request->waiting, EVD_EDGE_LOOKING);
+    evd_operations_wait(request->edge->options.operations, &request->waiter);
+}
+
+/* A pause that ends early means that the operation has settled here, or that the daemon shuts down. */
+static void end_pause(struct evd_edge_request *request) {
+    const int64_t now_ms = evd_clock_monotonic_ms(request->edge->options.clock);
+    request->is_last_look = now_ms < request->waiter.deadline_ms || now_ms >= wait_end_ms(request);
+    if (!request->is_last_look) begin_pause(request, now_ms);
+}
+
 static void looked(struct evd_edge_request *request) {
     int expected = EVD_EDGE_LOOKING;
-    if (is_settled(request) || request->is_last_look) {
+    const bool is_gone = request->look->outcome.code == EVD_NOT_FOUND; /* with its project, or the membership */
+    if (is_settled(request) || is_gone || request->is_last_look) {
         evd_operations_cancel(request->edge->options.operations, &request->waiter);
         evd_edge_leave_with(request, waited_reply);
         return;
     }
     bool parked = atomic_compare_exchange_strong(&request->waiting, &expected, EVD_EDGE_PARKED);
-    if (!parked) look_soon(request); /* the wait ended during this read */
+    if (!parked) look_soon(request); /* the pause ended during this read */
 }
 
 static void on_looked(struct evd_call *look) {
@@ -177,7 +207,7 @@ static void run_look(struct evd_task *task) {
         (struct evd_edge_request *)((char *)task - offsetof(struct evd_edge_request, look_task));
     const struct evd_edge *edge = request->edge;
     struct evd_call *look = request->look;
-    request->is_last_look = atomic_load(&request->waiting) == EVD_EDGE_OVER;
+    if (atomic_load(&request->waiting) == EVD_EDGE_OVER) end_pause(request);
     if (look->command == NULL) {
         looked(request);
         return;
@@ -215,7 +245,7 @@ static void make_look(void *self) {
     request->look = look;
 }
 
-/* The wait has ended. Runs with the mutex of the list of waiters held. */
+/* The pause has ended. Runs with the mutex of the list of waiters held. */
 static void on_over(struct evd_operation_waiter *waiter) {
     struct evd_edge_request *request =
         (struct evd_edge_request *)((char *)waiter - offsetof(struct evd_edge_request, waiter));
@@ -245,9 +275,8 @@ void evd_edge_operation_done(struct evd_edge_request *request) {
     request->look_task = (struct evd_task){.run = run_look, .project = request->call.ids.project};
     request->waiter.project = request->call.ids.project;
     request->waiter.operation = operation_of(request);
-    request->waiter.deadline_ms = evd_clock_monotonic_ms(edge->options.clock) + request->wait_s * 1000;
     request->waiter.over = on_over;
-    atomic_store(&request->waiting, EVD_EDGE_LOOKING);
-    evd_operations_wait(edge->options.operations, &request->waiter);
+    request->wait_began_ms = evd_clock_monotonic_ms(edge->options.clock);
+    begin_pause(request, request->wait_began_ms);
     look_soon(request);
 }

@@ -182,8 +182,15 @@ void evd_edge_operations_stand(enum evd_edge_stand stand) {
     atomic_store(&operations_stand, stand);
 }
 
+static atomic_uint operation_reads;
+
+unsigned evd_edge_operation_reads(void) {
+    return atomic_load(&operation_reads);
+}
+
 static struct evd_outcome operation_refuse(struct evd_call *call) {
     (void)call;
+    atomic_fetch_add(&operation_reads, 1);
     return atomic_load(&operations_stand) == EDGE_OPERATIONS_HIDDEN ? evd_outcome_of(EVD_NOT_FOUND) : evd_ok();
 }
 

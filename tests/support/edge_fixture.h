@@ -98,6 +98,9 @@ enum evd_edge_stand { EDGE_OPERATIONS_UNDER_WAY, EDGE_OPERATIONS_SETTLED, EDGE_O
 /** How operations stand from now on; nobody who waits is told. At first they are under way. */
 void evd_edge_operations_stand(enum evd_edge_stand stand);
 
+/** How often an operation was read. */
+unsigned evd_edge_operation_reads(void);
+
 /** How often a script was run. */
 unsigned evd_edge_script_runs(void);
 

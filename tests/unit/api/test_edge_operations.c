@@ -16,7 +16,7 @@
     "\r\nContent-Type: text/csv\r\n"
 #define BODY "Content-Length: 8\r\n\r\ntitle\nA\n"
 
-enum { MANY = 8, ROUNDS = 200 };
+enum { MANY = 8, ROUNDS = 200, TICK_MS = 100 };
 
 static struct evd_edge_fixture fixture;
 static struct evd_raw_response response;
@@ -155,6 +155,80 @@ START_TEST(who_waits_in_vain_gets_the_operation_as_it_stands_then) {
     ck_assert_str_eq(header("Preference-Applied"), "wait=5");
     ck_assert_str_eq(header("Retry-After"), "1");
     expect_location(operation);
+    evd_raw_close(&client);
+    evd_edge_fixture_close(&fixture);
+}
+END_TEST
+
+/* Sends a command, or a read of its operation, that waits for 30 seconds. Returns after its first look. */
+static void begin_wait(struct evd_raw_client *client, bool is_read) {
+    evd_edge_operations_stand(EDGE_OPERATIONS_UNDER_WAY);
+    evd_edge_ask(&fixture, &response, IMPORT("01") BODY);
+    evd_raw_open(client, fixture.port);
+    if (is_read)
+        evd_edge_say(&fixture, client, "GET %s HTTP/1.1\r\n@Prefer: wait=30\r\n\r\n", header("Location"));
+    else
+        evd_edge_say(&fixture, client, IMPORT("01") "Prefer: wait=30\r\n" BODY);
+    await_waiting(1);
+    await_calm();
+}
+
+/* Ticks as the daemon does, ten times a second. */
+static void pass(int64_t duration_ms) {
+    for (int64_t passed_ms = 0; passed_ms < duration_ms; passed_ms += TICK_MS) {
+        evd_test_clock_advance(&fixture.clock, TICK_MS);
+        evd_operations_tick(fixture.operations);
+        await_calm();
+    }
+}
+
+START_TEST(an_operation_that_another_daemon_ends_is_seen_soon) {
+    static const struct {
+        int64_t ends_ms, seen_within_ms;
+    } cases[] = {{0, 100}, {300, 100}, {2000, 500}, {20000, 1000}};
+    struct evd_raw_client client;
+    evd_edge_fixture_open(&fixture, 2, 16);
+    for (size_t i = 0; i < 2 * (sizeof cases / sizeof *cases); i++) {
+        begin_wait(&client, i % 2 == 0);
+        pass(cases[i / 2].ends_ms);
+        ck_assert_uint_eq(evd_operations_waiting(fixture.operations), 1);
+        evd_edge_operations_stand(EDGE_OPERATIONS_SETTLED);
+        pass(cases[i / 2].seen_within_ms);
+        ck_assert_uint_eq(evd_operations_waiting(fixture.operations), 0);
+        ck_assert(evd_raw_receive(&client, true, &response));
+        ck_assert_int_eq(response.status, 200);
+        ck_assert_ptr_nonnull(strstr(response.body, "\"settled\":1"));
+        evd_raw_close(&client);
+    }
+    evd_edge_fixture_close(&fixture);
+}
+END_TEST
+
+START_TEST(the_longest_wait_reads_the_operation_at_most_45_times) {
+    struct evd_raw_client client;
+    evd_edge_fixture_open(&fixture, 2, 16);
+    const unsigned reads_before = evd_edge_operation_reads();
+    begin_wait(&client, false);
+    pass(30000 - TICK_MS);
+    ck_assert_uint_eq(evd_operations_waiting(fixture.operations), 1);
+    pass(TICK_MS);
+    ck_assert(evd_raw_receive(&client, true, &response));
+    ck_assert_int_eq(response.status, 202);
+    ck_assert_uint_le(evd_edge_operation_reads() - reads_before, 45);
+    evd_raw_close(&client);
+    evd_edge_fixture_close(&fixture);
+}
+END_TEST
+
+START_TEST(a_wait_ends_when_another_daemon_deletes_the_operation) {
+    struct evd_raw_client client;
+    evd_edge_fixture_open(&fixture, 2, 16);
+    begin_wait(&client, false);
+    evd_edge_operations_stand(EDGE_OPERATIONS_HIDDEN);
+    pass(TICK_MS);
+    ck_assert_uint_eq(evd_operations_waiting(fixture.operations), 0);
+    ck_assert(evd_raw_receive(&client, true, &response));
+    ck_assert_int_eq(response.status, 202);
     evd_raw_close(&client);
     evd_edge_fixture_close(&fixture);
 }
@@ -334,7 +408,8 @@ EVD_TEST_MAIN("http: edge, operations", an_operation_is_accepted_with_its_addres
               a_view_of_an_operation_says_when_to_ask_again_until_it_is_settled,
               who_prefers_to_wait_is_answered_when_the_operation_is_settled,
               who_waits_in_vain_gets_the_operation_as_it_stands_then, what_is_settled_already_is_not_waited_for,
-              a_preference_is_capped_or_when_it_is_none_ignored,
+              an_operation_that_another_daemon_ends_is_seen_soon, the_longest_wait_reads_the_operation_at_most_45_times,
+              a_wait_ends_when_another_daemon_deletes_the_operation, a_preference_is_capped_or_when_it_is_none_ignored,
               those_who_wait_take_no_worker_and_no_room_in_the_spool_but_a_place_in_flight,
               a_daemon_that_ends_lets_nobody_wait, who_may_not_look_any_more_still_learns_that_it_was_accepted,
               a_client_that_leaves_while_it_waits_leaves_nothing,
