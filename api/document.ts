@@ -15,6 +15,7 @@ export interface Schema {
   allOf?: Schema[];
   anyOf?: Schema[];
   oneOf?: Schema[];
+  'x-line-schema'?: Schema;
 }
 
 export interface Response {

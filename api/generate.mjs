@@ -7,6 +7,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import yaml from 'yaml';
+import { withByteBodies } from './byte-bodies.ts';
 import { openResponses } from './open-responses.mjs';
 import { auditLabels, routeTable } from './route-lists.ts';
 import { withStandIns } from './stand-ins.ts';
@@ -487,10 +488,10 @@ const importBody = {
 function requestBody(command) {
   if (!command.references)
     return { required: tables.types[command.request].some(field => field.need !== 'optional'), content: { 'application/json': { schema: structure(command.request, true), example: words('operations', command.name, 'request') } } };
-  const binaryTypes = command.storesFile ? ['application/pdf', 'application/octet-stream'] : ['LoadProject', 'UploadOutsideFigure', 'UploadScriptFile'].includes(command.name) && ['application/octet-stream'];
-  const file = { schema: { type: 'string', ...(binaryTypes && { format: 'binary' }) } };
+  const ownTypes = command.storesFile ? ['application/pdf', 'application/octet-stream'] : ['LoadProject', 'UploadOutsideFigure', 'UploadScriptFile'].includes(command.name) && ['application/octet-stream'];
+  const file = { schema: { type: 'string', format: 'binary' } }; // a generated client would send a plain string as JSON
   const example = { ...file, example: words('operations', command.name, 'request') };
-  const content = Object.fromEntries((binaryTypes || fileTypes).map((type, i) => [type, i === 0 ? example : file]));
+  const content = Object.fromEntries((ownTypes || fileTypes).map((type, i) => [type, i === 0 ? example : file]));
   if (command.takesImportLine) content['application/vnd.evidenced.import'] = importBody;
   return { required: true, content };
 }
@@ -694,7 +695,7 @@ function coreDocument(whole) {
   return made;
 }
 
-const served = exact => `${JSON.stringify(withStandIns(olderDocument(prune(openResponses(exact)))), null, 1)}\n`;
+const served = exact => `${JSON.stringify(withByteBodies(withStandIns(olderDocument(prune(openResponses(exact))))), null, 1)}\n`;
 
 const described = document();
 const coreDescribed = coreDocument(described);

@@ -50,14 +50,15 @@ info:
     ## Generating a client
 
     Use `GET /v1/openapi.json`, which needs no token. Its response enums and outcomes are open, so the client accepts values from
-    later versions. `openapi.yaml` and `openapi-3.0.json` have exactly this version's values, for type checking. Downloads such as XLSX are also described as
-    `application/octet-stream`, so that a generated client returns their bytes.
+    later versions. `openapi.yaml` and `openapi-3.0.json` have exactly this version's values, for type checking. Uploads, and downloads other than JSON and
+    plain text, are described as binary, so that a generated client sends and returns their bytes. `x-line-schema` describes a line of NDJSON.
 
     With openapi-typescript, a check of `outcome` narrows a problem to its type: after `error.outcome === 'StaleBase'`,
     `error.current` is the current base. Outcomes that a later version adds have the type `OtherProblem`.
     That name is never sent, so handle them in a `default` branch.
 
     With NSwag, every error is an `ApiException<Problem>`. `Problem` has the members of all outcomes, and an answer's `value` is an `object`.
+    An upload's `FileParameter` needs a content type, such as `application/octet-stream`.
 
     `GET /v1/openapi-core.json` is a small description with only publication, claims, drafts, Save, Complete, Withdraw, votes, stage completion,
     change requests, their reads, the caller's projects, full texts, events and the change feed.
@@ -2638,18 +2639,22 @@ paths:
           text/csv:
             schema:
               type: string
+              format: binary
             example: |-
               Study,n.e,mean.e,sd.e,n.c,mean.c,sd.c
               Lund 2020,48,31.5,10.25,50,38.2,11.125
           text/tab-separated-values:
             schema:
               type: string
+              format: binary
           application/x-research-info-systems:
             schema:
               type: string
+              format: binary
           application/octet-stream:
             schema:
               type: string
+              format: binary
           application/vnd.evidenced.import:
             schema:
               type: string
@@ -2793,18 +2798,22 @@ paths:
           text/csv:
             schema:
               type: string
+              format: binary
             example: |-
               Study,n.e,mean.e,sd.e,n.c,mean.c,sd.c
               Lund 2020,48,31.5,10.25,50,38.2,11.125
           text/tab-separated-values:
             schema:
               type: string
+              format: binary
           application/x-research-info-systems:
             schema:
               type: string
+              format: binary
           application/octet-stream:
             schema:
               type: string
+              format: binary
           application/vnd.evidenced.import:
             schema:
               type: string
@@ -6270,18 +6279,22 @@ paths:
           text/csv:
             schema:
               type: string
+              format: binary
             example: |-
               Record ID,RetractionDate,OriginalPaperDOI,OriginalPaperPubMedID,RetractionNature
               1,2/26/2026 0:00,10.5555/trial.7,0,Retraction
           text/tab-separated-values:
             schema:
               type: string
+              format: binary
           application/x-research-info-systems:
             schema:
               type: string
+              format: binary
           application/octet-stream:
             schema:
               type: string
+              format: binary
       responses:
         "200":
           description: The receipt of the committed command.
@@ -13507,18 +13520,22 @@ paths:
           text/csv:
             schema:
               type: string
+              format: binary
             example: |-
               title,authors,year,doi
               Aspirin in acute stroke,"Doe, J; Roe, R",2019,10.1000/182
           text/tab-separated-values:
             schema:
               type: string
+              format: binary
           application/x-research-info-systems:
             schema:
               type: string
+              format: binary
           application/octet-stream:
             schema:
               type: string
+              format: binary
       responses:
         "200":
           description: "The finished operation, if the client sent `Prefer: wait`."
@@ -14072,18 +14089,22 @@ paths:
           text/csv:
             schema:
               type: string
+              format: binary
             example: |-
               studyId,customId
               3c4d5e6f-7081-8293-a4b5-c6d7e8f90011,0042
           text/tab-separated-values:
             schema:
               type: string
+              format: binary
           application/x-research-info-systems:
             schema:
               type: string
+              format: binary
           application/octet-stream:
             schema:
               type: string
+              format: binary
       responses:
         "200":
           description: "The finished operation, if the client sent `Prefer: wait`."
@@ -14766,18 +14787,22 @@ paths:
           text/csv:
             schema:
               type: string
+              format: binary
             example: |-
               doi,reviewer,decision
               10.1000/182,9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b,include
           text/tab-separated-values:
             schema:
               type: string
+              format: binary
           application/x-research-info-systems:
             schema:
               type: string
+              format: binary
           application/octet-stream:
             schema:
               type: string
+              format: binary
           application/vnd.evidenced.import:
             schema:
               type: string
@@ -15067,18 +15092,22 @@ paths:
           text/csv:
             schema:
               type: string
+              format: binary
             example: |-
               Study,n.e,mean.e,sd.e,n.c,mean.c,sd.c
               Lund 2020,48,31.5,10.25,50,38.2,11.125
           text/tab-separated-values:
             schema:
               type: string
+              format: binary
           application/x-research-info-systems:
             schema:
               type: string
+              format: binary
           application/octet-stream:
             schema:
               type: string
+              format: binary
           application/vnd.evidenced.import:
             schema:
               type: string

@@ -49,14 +49,15 @@ description: |
   ## Generating a client
 
   Use `GET /v1/openapi.json`, which needs no token. Its response enums and outcomes are open, so the client accepts values from
-  later versions. `openapi.yaml` and `openapi-3.0.json` have exactly this version's values, for type checking. Downloads such as XLSX are also described as
-  `application/octet-stream`, so that a generated client returns their bytes.
+  later versions. `openapi.yaml` and `openapi-3.0.json` have exactly this version's values, for type checking. Uploads, and downloads other than JSON and
+  plain text, are described as binary, so that a generated client sends and returns their bytes. `x-line-schema` describes a line of NDJSON.
 
   With openapi-typescript, a check of `outcome` narrows a problem to its type: after `error.outcome === 'StaleBase'`,
   `error.current` is the current base. Outcomes that a later version adds have the type `OtherProblem`.
   That name is never sent, so handle them in a `default` branch.
 
   With NSwag, every error is an `ApiException<Problem>`. `Problem` has the members of all outcomes, and an answer's `value` is an `object`.
+  An upload's `FileParameter` needs a content type, such as `application/octet-stream`.
 
   `GET /v1/openapi-core.json` is a small description with only publication, claims, drafts, Save, Complete, Withdraw, votes, stage completion,
   change requests, their reads, the caller's projects, full texts, events and the change feed.

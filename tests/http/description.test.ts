@@ -147,6 +147,17 @@ test('every response can be read as JSON, text or bytes', () => {
     );
 });
 
+test('every body other than JSON and plain text is bytes, which a generated client passes unchanged', () => {
+  const faults = operations.flatMap(({ operationId, requestBody = {}, responses }) =>
+    [requestBody, ...Object.values(responses)]
+      .flatMap((body) => Object.entries<any>(resolve(body).content ?? {}))
+      .filter(([type]) => !/^(application\/(problem\+)?json|text\/plain)$/.test(type))
+      .filter(([, { schema }]) => schema.type !== 'string' || schema.format !== 'binary')
+      .map(([type]) => `${operationId} ${type}`),
+  );
+  assert.deepEqual(faults, []);
+});
+
 test('no response has a closed set of names', () => {
   const visited = new Set<object>();
   const visit = (node: any, at: string) => {

@@ -2,6 +2,7 @@
 //
 //   FrontEnd SERVER PROJECT STAGE FORM STUDY, with TOKEN in the environment
 using System;
+using System.IO;
 using System.Linq;
 using System.Net.Http;
 using System.Threading.Tasks;
@@ -50,3 +51,22 @@ Console.WriteLine($"{stale.Status} {stale.Outcome} {stale.Retryable} {stale.Base
 var unready = await Refusal(
     client.CompleteStageAsync(project, stage, NewKey(), "wait=30", new CompleteStageRequest()));
 Console.WriteLine($"{unready.Outcome} {unready.Operation.Result.Blockers.Single().Kind}");
+
+#if FILES
+const string Title = "Aspirin für Kinder";
+var file = new MemoryStream(System.Text.Encoding.UTF8.GetBytes($"title,year\n\"{Title}\",2019\n"));
+var imported = await client.CreateImportAsync(
+    project, NewKey(), new FileParameter(file, "search.csv", "text/csv"), prefer: "wait=30");
+Console.WriteLine(imported.Status);
+
+async Task PrintDownload(Task<FileResponse> call, string wanted)
+{
+    using var download = await call;
+    var text = await new StreamReader(download.Stream).ReadToEndAsync();
+    Console.WriteLine($"{download.Headers["Content-Type"].Single().Split(';')[0]} {text.Contains(wanted)}");
+}
+
+await PrintDownload(client.ExportReferencesCsvAsync(project), Title);
+await PrintDownload(client.ExportReferencesRisAsync(project), $"TI  - {Title}");
+await PrintDownload(client.VerifyProjectAsync(project), "}\n");
+#endif

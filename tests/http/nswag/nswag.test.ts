@@ -30,7 +30,7 @@ async function run(words: string[], env = {}): Promise<string> {
 }
 
 /** Calls the compiler itself, because `dotnet build` would need NuGet. Returns the program. */
-async function compile(folder: string, sources: string[]): Promise<string> {
+async function compile(folder: string, sources: string[], symbols: string[]): Promise<string> {
   const version10 = (path: string) => {
     const parent = join(dirname(realpathSync(dotnet)), path);
     return join(
@@ -42,7 +42,8 @@ async function compile(folder: string, sources: string[]): Promise<string> {
   const assemblies = readdirSync(framework).filter((name) => name.endsWith('.dll'));
   const references = [newtonsoft, ...assemblies.map((name) => join(framework, name))].map((path) => `-r:${path}`);
   const program = join(folder, 'FrontEnd.dll');
-  await run([join(version10('sdk'), 'Roslyn/bincore/csc.dll'), `-out:${program}`, ...references, ...sources]);
+  const flags = [`-out:${program}`, ...symbols.map((symbol) => `-define:${symbol}`), ...references];
+  await run([join(version10('sdk'), 'Roslyn/bincore/csc.dll'), ...flags, ...sources]);
   copyFileSync(newtonsoft, join(folder, 'Newtonsoft.Json.dll'));
   const runtimeOptions = { framework: { name: 'Microsoft.NETCore.App', version: '10.0.0' } };
   writeFileSync(join(folder, 'FrontEnd.runtimeconfig.json'), JSON.stringify({ runtimeOptions }));
@@ -51,8 +52,21 @@ async function compile(folder: string, sources: string[]): Promise<string> {
 
 const skip = !existsSync(dotnet) && 'needs .NET 10 or micromamba';
 
-for (const name of ['openapi.json', 'openapi-core.json'])
-  test(`a client from ${name} saves, and reads its refusals`, { skip }, async (t) => {
+/** Only the whole description has imports and exports. */
+const clients = [
+  { name: 'openapi.json', does: 'saves, reads its refusals, and sends and gets files', hasFiles: true },
+  { name: 'openapi-core.json', does: 'saves, and reads its refusals', hasFiles: false },
+];
+
+const FILE_LINES = [
+  'succeeded',
+  'text/csv True',
+  'application/x-research-info-systems True',
+  'application/x-ndjson True',
+];
+
+for (const { name, does, hasFiles } of clients)
+  test(`a client from ${name} ${does}`, { skip }, async (t) => {
     const daemon = await Daemon.start({ console: 'off' });
     t.after(() => daemon.done());
     const folder = mkdtempSync(join(tmpdir(), 'evidenced-nswag-'));
@@ -63,8 +77,9 @@ for (const name of ['openapi.json', 'openapi-core.json'])
     await run([join(nswag, 'dotnet-nswag.dll'), 'openapi2csclient', ...files, ...options]);
     const code = readFileSync(source, 'utf8');
     assert.deepEqual(new Set(code.match(/new ApiException<\w+>/g)), new Set(['new ApiException<Problem>']));
+    assert.equal(code.match(/ReadObjectResponseAsync<string>/g)?.length, undefined, 'a file is parsed as JSON');
     assert.equal(code.match(/partial class (Response|Anonymous|\w*[a-z]\d+)\b/g), null);
-    const program = await compile(folder, [source, 'tests/http/nswag/FrontEnd.cs']);
+    const program = await compile(folder, [source, 'tests/http/nswag/FrontEnd.cs'], hasFiles ? ['FILES'] : []);
 
     const review = await Review.ready(daemon);
     const person = await review.member('reviewer', 'admin');
@@ -77,5 +92,6 @@ for (const name of ['openapi.json', 'openapi-core.json'])
       '["1.50",44,true,["home"]]',
       `409 StaleBase False session ${versionId}`,
       'NotReady incomplete',
+      ...(hasFiles ? FILE_LINES : []),
     ]);
   });
