@@ -54,7 +54,7 @@ $(CONSOLE)/index.html: $(CONSOLE)/reference.js $(CONSOLE_SRCS) $(VOCABULARY) web
 	@rm -rf $(@D)/chunks
 	@$(ESBUILD) --minify --target=$(BROWSERS) --splitting --outdir=$(@D)/chunks '--entry-names=[name]-[hash]' \
 	    --metafile=$(BUILD)/chunks/meta.json web/src/app/main.tsx
-	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) --loader:.bcmap=binary --loader:.pfb=binary console=web/src/app/style.css \
+	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) --loader:.bcmap=base64 --loader:.pfb=base64 console=web/src/app/style.css \
 	    pdf-data=web/src/components/viewer/pdf-data.ts word=web/src/components/manuscript/word/word.ts tiff=web/src/components/exports/tiff.ts \
 	    document=web/src/pages/manuscript/word-file/library.ts pdf=web/src/components/viewer/pdf.ts
 	@cp $(PDFJS)/legacy/build/pdf.worker.min.mjs $(@D)/pdf-worker.js

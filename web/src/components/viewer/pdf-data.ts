@@ -6,5 +6,7 @@ export async function readData(filename: string): Promise<Uint8Array> {
   const file = filename.endsWith('.bcmap')
     ? import(`../../../../node_modules/pdfjs-dist/cmaps/${name}.bcmap`)
     : import(`../../../../node_modules/pdfjs-dist/standard_fonts/${name}.pfb`);
-  return ((await file) as { default: Uint8Array }).default;
+  // In base64, because importing an array would define a getter for each of its bytes.
+  const bytes = atob(((await file) as { default: string }).default);
+  return Uint8Array.from(bytes, (byte) => byte.charCodeAt(0));
 }

@@ -18,8 +18,7 @@ const getHelpers = (): PdfHelpers =>
 class BundledData {
   async fetch({ filename }: { filename: string }): Promise<Uint8Array> {
     const { readData } = await getHelpers().loadData();
-    // pdf.js may transfer the buffer to the worker.
-    return (await readData(filename)).slice();
+    return readData(filename);
   }
 }
 
