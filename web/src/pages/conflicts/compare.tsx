@@ -3,8 +3,8 @@ import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { isBlinded } from '../../api/project-api';
-import { useGet } from '../../api/query';
 import { HiddenNote } from '../../components/blinding/hidden-note';
+import { useWorkspaceStudy } from '../../components/viewer/use-workspace-study';
 import { Workspace } from '../../components/viewer/workspace';
 import { useLoad, useWindowEvent } from '../../ui/hooks';
 import { Loaded, Page } from '../../ui/layout';
@@ -17,7 +17,7 @@ export function ComparePage({ stage, study }: { stage: Schemas['StageView']; stu
   const { api, me } = useProject();
   const claim = useMemo(() => new EditorClaim(api, { study, form: stage.formId! }), []);
   const page = useLoad((signal) => openComparison(claim, me, signal));
-  const record = useGet('/studies/{study}', { study });
+  const record = useWorkspaceStudy(study);
   useLayoutEffect(() => () => claim.close(), []);
   useWindowEvent('pagehide', () => void claim.release());
   useWindowEvent('pageshow', ({ persisted }) => void (persisted && page.reload()));

@@ -3,7 +3,6 @@ import type { Draft, Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../../api/project-api';
 import { projectLink, useProject } from '../../api/context';
-import { useGet } from '../../api/query';
 import { AnswerValidator } from '../../api/validation';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormOutline } from '../../components/answers/form-outline';
@@ -25,6 +24,7 @@ import { TableReader } from '../../components/answers/grid/table-reader';
 import { FigureReader } from '../../components/figures/figure-reader';
 import { Pane } from '../../components/viewer/pane';
 import { DiscussionButton } from '../../components/discussion/discussion-button';
+import { useWorkspaceStudy } from '../../components/viewer/use-workspace-study';
 import { Workspace } from '../../components/viewer/workspace';
 import { holdClaim } from '../../components/study/claim';
 import { AnswerSource } from './answer-source';
@@ -257,7 +257,7 @@ function Editor({ stage, study, opened }: Props & { opened: Awaited<ReturnType<t
 export function ExtractPage(props: Props) {
   const { api } = useProject(),
     page = useLoad((signal) => open(api, props, signal));
-  const record = useGet('/studies/{study}', { study: props.study });
+  const record = useWorkspaceStudy(props.study);
   return (
     <Workspace
       kind="form"

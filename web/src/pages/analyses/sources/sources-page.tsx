@@ -1,7 +1,7 @@
 import { useProject } from '../../../api/context';
 import { useGet } from '../../../api/query';
-import { useStudy } from '../../../components/study/study-link';
 import { Pane } from '../../../components/viewer/pane';
+import { useWorkspaceStudy } from '../../../components/viewer/use-workspace-study';
 import { Workspace } from '../../../components/viewer/workspace';
 import { Loaded } from '../../../ui/layout';
 import { SourceNumbers } from './source-numbers';
@@ -9,7 +9,7 @@ import { SourceNumbers } from './source-numbers';
 /** The numbers that the analysis `id` takes from a study, beside its paper. */
 export function SourcesPage({ id, study }: { id: string; study: string }) {
   const { link } = useProject();
-  const record = useStudy(study);
+  const record = useWorkspaceStudy(study);
   const result = useGet('/analyses/{analysis}/result', { analysis: id });
   return (
     <Workspace

@@ -1,6 +1,6 @@
 import { useProject } from '../../../api/context';
-import { useStudy } from '../../../components/study/study-link';
 import { Pane } from '../../../components/viewer/pane';
+import { useWorkspaceStudy } from '../../../components/viewer/use-workspace-study';
 import { Workspace } from '../../../components/viewer/workspace';
 import { Loaded } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
@@ -11,7 +11,7 @@ import { useChanges } from './use-changes';
 export function CorrectionPage({ id, study }: { id: string; study: string }) {
   const { link } = useProject();
   const [{ to }] = useQueryState();
-  const record = useStudy(study);
+  const record = useWorkspaceStudy(study);
   const changes = useChanges(id);
   return (
     <Workspace
