@@ -22,7 +22,7 @@ export async function tabTo(control: Locator): Promise<void> {
 }
 
 /** Activates a button or a link. */
-export async function press(scope: Page | Locator, name: string): Promise<void> {
+export async function press(scope: Page | Locator, name: string | RegExp): Promise<void> {
   const control = scope
     .getByRole('button', { name, exact: true })
     .or(scope.getByRole('link', { name, exact: true }))

@@ -28,7 +28,7 @@ export function FormOutline(source: OutlineSource) {
 
   function jump(entry: OutlineEntry) {
     setIsOpen(false);
-    jumpTo(entry);
+    void source.form.drawWhole().then(() => jumpTo(entry));
   }
 
   function closeOnEscape({ key }: KeyboardEvent) {

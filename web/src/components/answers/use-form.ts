@@ -49,6 +49,8 @@ export class LiveForm<A extends Answer = Answer> {
   /** By a node's key. Only an answer can store quotes, and a reviewer often quotes before she judges. */
   readonly waitingQuotes = new Map<string, Quote[]>();
   readonly cursor: Cursor = new Cursor(this);
+  /** Otherwise the far tables of outcomes wait until they near the screen. */
+  isDrawnWhole = false;
   readonly #listeners = new Map<string, Set<() => void>>();
   #questions: Question[] = [];
   #source!: Source<A>;
@@ -105,6 +107,14 @@ export class LiveForm<A extends Answer = Answer> {
       restore?.(places);
       this.apply(restore ? [] : inverse);
     };
+  }
+
+  /** Resolves when every answer has its element. */
+  async drawWhole(): Promise<void> {
+    this.isDrawnWhole = true;
+    this.notify(TABLES_TOPIC);
+    // Preact renders in a microtask, which is queued by now.
+    await Promise.resolve();
   }
 
   /** `topic` is a node's key, or a unit's id for the names of its instances. */

@@ -104,7 +104,7 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
       ? `Check that. Finalise also changes ${count(replaced.length, 'final answer')}, and lists the changes first.`
       : 'Check that, and finalise. Your earlier choices stay.',
   );
-  const back = useCorrection(opened.ids.study, form.lastRead);
+  const back = useCorrection(opened.ids.study, form);
   const outdated =
     !autosave.claimHeld ||
     [action.error, autosave.error].some((error) => problemOf(error, 'StaleBase') || problemOf(error, 'TaskHeld'));

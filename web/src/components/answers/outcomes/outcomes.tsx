@@ -1,6 +1,7 @@
 // The review's outcomes to tick, and a table for each one that the study reports.
 import { useState } from 'preact/hooks';
 import { Choice } from '../../../ui/controls';
+import { useNeedsWholePage } from '../../../ui/long-lists';
 import { OutcomeAppraisal } from '../appraisal/outcome-appraisal';
 import { needsAttention, type NodeProps } from '../editor';
 import { removeInstances } from '../remove';
@@ -8,9 +9,13 @@ import { hasNewQuestion, showsOutcome } from '../../../rules/additions';
 import type { Option } from '../../../rules/tree';
 import { TABLES_TOPIC, useTopic } from '../use-form';
 import { addOutcome, listedOutcomes, outcomesOf } from './by-outcome';
+import { FarTable } from './far-table';
 import { NameInput } from './name-input';
 import { folded, measuring, type Outcome } from './outcome';
 import { OutcomeTable } from './outcome-table';
+
+/** More than a screen shows. */
+const TABLES_AT_ONCE = 4;
 
 export function Outcomes({ node, editor }: NodeProps) {
   const { form, readOnly } = editor;
@@ -25,6 +30,11 @@ export function Outcomes({ node, editor }: NodeProps) {
   const isShown = (listed?: Option) => !only || showsOutcome(only, listed);
   const hasTable = ({ listed, instances }: Outcome) =>
     isShown(listed) && !(only && form.tree.isUnderRemovedOutcome(instances[0]!));
+  const tables = outcomes.filter(hasTable);
+  // An outcome that is added later is drawn at once.
+  const [farKeys] = useState(() => new Set(tables.slice(TABLES_AT_ONCE).map(({ key }) => key)));
+  // A refusal puts the focus on the first marked answer.
+  const isWhole = useNeedsWholePage() || form.isDrawnWhole || readOnly || Boolean(editor.refusal);
   const add = (name: string) => form.apply(addOutcome(form.tree, node, name));
   const instancesOf = (option: Option) =>
     outcomes.filter(({ listed }) => listed === option).flatMap(({ instances }) => instances);
@@ -52,22 +62,20 @@ export function Outcomes({ node, editor }: NodeProps) {
             ))}
         </div>
       )}
-      {outcomes.map(
-        (outcome) =>
-          hasTable(outcome) && (
-            <OutcomeTable
-              key={outcome.key}
-              outcome={outcome}
-              taken={names}
-              editor={editor}
-              onSubgroups={(subgroups) => setAddedSubgroups({ ...addedSubgroups, [outcome.key]: subgroups })}
-            />
-          ),
-      )}
+      {tables.map((outcome) => (
+        <FarTable key={outcome.key} name={outcome.title ?? outcome.name} isFar={!isWhole && farKeys.has(outcome.key)}>
+          <OutcomeTable
+            outcome={outcome}
+            taken={names}
+            editor={editor}
+            onSubgroups={(subgroups) => setAddedSubgroups({ ...addedSubgroups, [outcome.key]: subgroups })}
+          />
+        </FarTable>
+      ))}
       {!readOnly && !only && (
         <NameInput label="Add an outcome" placeholder="+ Add an outcome" taken={names} onCommit={add} />
       )}
-      <OutcomeAppraisal outcomes={outcomes.filter(hasTable)} editor={editor} />
+      <OutcomeAppraisal outcomes={tables} editor={editor} />
     </>
   );
 }

@@ -1,5 +1,6 @@
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { SvgRow } from '../../../components/figures/svg';
+import { useWhenNear } from '../../../ui/long-lists';
 
 type Props = {
   row: SvgRow;
@@ -19,20 +20,7 @@ export function PlotRow({ row, href, isCurrent, isFar, onClick, onFocusedCells }
   const brief = isFar && !isWanted ? row.brief : undefined;
   const children = useMemo(() => brief?.() ?? row.whole(), [row, brief]);
 
-  // Not an IntersectionObserver, which would miss a label that is scrolled out sideways.
-  useEffect(() => {
-    if (!brief) return;
-    const listening = new AbortController();
-    const options = { capture: true, passive: true, signal: listening.signal };
-    function drawIfNear() {
-      const top = link.current?.getBoundingClientRect().top ?? Infinity;
-      if (top > -innerHeight / 2 && top < 1.5 * innerHeight) setWanted(true);
-    }
-    drawIfNear();
-    addEventListener('scroll', drawIfNear, options);
-    addEventListener('resize', drawIfNear, options);
-    return () => listening.abort();
-  }, [brief]);
+  useWhenNear(link, brief && (() => setWanted(true)));
   useLayoutEffect(() => {
     if (isWanted && document.activeElement === link.current) onFocusedCells();
   }, [isWanted]);
