@@ -5,8 +5,9 @@
  * The first round only sums the hashes of both sides, so it reads each record and each entry once. A second round looks
  * up every entry of the indexes whose sums differ. A write between two pages can cause that too; it then finds nothing.
  *
- * An iterator over records sorts their whole hash memtable. So one iterator lists the keys for many pages, and the
- * pages read those records by key. A record that is written after the listing passed its key is not checked.
+ * An iterator over records sorts their whole hash memtable, so each one lists many. The first round sums them as it
+ * lists them. The second one is slower, so its pages read the listed records by key. A record that is written after the
+ * listing passed its key is not checked.
  */
 #include "check.h"
 
@@ -64,13 +65,20 @@ static uint64_t hash_of(const void *entry, size_t size_bytes) {
     return hash;
 }
 
-/* The sum of the hashes of a record's index entries. An unreadable record gives 1, which unbalances the sum. */
-static uint64_t sum_entries(struct page *page, const struct evd_key *key, const char *document, size_t size_bytes) {
-    uint64_t sum = 0;
-    if (!collect(page, key, document, size_bytes)) return 1;
-    for (size_t i = 0; i < page->entries.count; i++)
-        sum += hash_of(page->entries.bytes + page->entries.entries[i].offset, page->entries.entries[i].size_bytes);
-    return sum;
+/* Adds the hashes of a record's index entries to the balances. An unreadable record unbalances all of its indexes. */
+static void sum_entries(struct page *page, const struct evd_key *key, const char *document, size_t size_bytes) {
+    const struct evd_catalogue *catalogue = page->catalogue;
+    struct evd_image image;
+    const enum evd_entries_status status = evd_document_image((const uint8_t *)document, size_bytes, &image)
+                                               ? evd_entries_collect(&page->entries, catalogue, key, &image)
+                                               : EVD_ENTRIES_MALFORMED;
+    if (status == EVD_ENTRIES_NO_MEMORY) page->status = EVD_STORE_UNAVAILABLE;
+    for (size_t i = 0; status != EVD_ENTRIES_OK && i < catalogue->index_count; i++)
+        page->audit->balances[catalogue->indexes[i].number] += catalogue->indexes[i].on == key->in;
+    for (size_t i = 0; status == EVD_ENTRIES_OK && i < page->entries.count; i++) {
+        const uint8_t *entry = page->entries.bytes + page->entries.entries[i].offset;
+        page->audit->balances[entry[0]] += hash_of(entry, page->entries.entries[i].size_bytes); /* its index's number */
+    }
 }
 
 static bool is_in_round(const struct evd_index_audit *audit, const struct evd_index *index) {
@@ -130,6 +138,10 @@ static void list_collection(struct page *page, rocksdb_iterator_t *at, struct ev
         struct evd_audit_key *key = &audit->keys[audit->key_count++];
         key->in = start.in;
         memcpy(key->id.bytes, stored + PREFIX_BYTES, sizeof key->id);
+        if (audit->is_locating) continue;
+        const char *document = rocksdb_iter_value(at, &size_bytes);
+        sum_entries(page, &(struct evd_key){.project = page->project, .id = key->id, .in = key->in}, document,
+                    size_bytes);
     }
     rocksdb_iter_get_error(at, &page->error);
 }
@@ -147,6 +159,7 @@ static void list_records(struct page *page) {
         start.id = evd_uuid_nil();
     }
     rocksdb_iter_destroy(at);
+    if (!audit->is_locating) audit->next_key = audit->key_count;
 }
 
 /* Checks the next listed record against each index of its collection, as far as the page allows. `value` is NULL if it
@@ -159,10 +172,7 @@ static void check_record(struct page *page, struct evd_key key, const rocksdb_pi
         page->index = &page->catalogue->indexes[audit->next_index];
         if (page->index->on != key.in || !is_in_round(audit, page->index)) continue;
         page->items++;
-        if (document == NULL) continue;
-        if (!audit->is_locating)
-            audit->balances[page->index->number] += sum_entries(page, &key, document, size_bytes);
-        else if (!record_has_entries(page, &key, document, size_bytes))
+        if (document != NULL && !record_has_entries(page, &key, document, size_bytes))
             note_mismatch(page, key.id, true);
     }
     if (audit->next_index < page->catalogue->index_count) return;
