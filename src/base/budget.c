@@ -54,20 +54,37 @@ void evd_budget_assign(struct evd_budget_account *account, size_t person_hash) {
     charge_person(account, 0);
 }
 
+size_t evd_budget_work_bytes(const struct evd_budget *budget) {
+    const size_t held_bytes = budget->held_bytes, cached_bytes = budget->cache.held_bytes;
+    return held_bytes > cached_bytes ? held_bytes - cached_bytes : 0; /* they may have changed between the reads */
+}
+
 bool evd_budget_is_ample(const struct evd_budget_account *account) {
-    return is_unlimited(account) || account->budget->held_bytes < account->budget->limit_bytes / 8;
+    return is_unlimited(account) || evd_budget_work_bytes(account->budget) < account->budget->limit_bytes / 8;
+}
+
+/* Evicts only if that can make room. */
+static bool evict_for(const struct evd_budget_account *account, size_t own_bytes) {
+    const struct evd_budget *budget = account->budget;
+    const size_t work_bytes = evd_budget_work_bytes(budget);
+    const size_t other_bytes = work_bytes > account->held_bytes ? work_bytes - account->held_bytes : 0;
+    return budget->cache.evict != NULL && fits(account, own_bytes, other_bytes) &&
+           budget->cache.evict(budget->cache.self);
 }
 
 bool evd_budget_take(struct evd_budget_account *account, size_t size_bytes) {
     if (is_unlimited(account)) return true;
     struct evd_budget *budget = account->budget;
     const size_t own_bytes = account->held_bytes + size_bytes;
-    size_t held_bytes = atomic_load(&budget->held_bytes);
-    while (fits(account, own_bytes, held_bytes - account->held_bytes) && !exceeds_share_of_person(account, own_bytes)) {
-        if (!atomic_compare_exchange_weak(&budget->held_bytes, &held_bytes, held_bytes + size_bytes)) continue;
-        add_to_account(account, size_bytes);
-        account->is_admitted |= is_large(account, own_bytes);
-        return true;
+    while (!exceeds_share_of_person(account, own_bytes)) {
+        size_t held_bytes = atomic_load(&budget->held_bytes);
+        if (!fits(account, own_bytes, held_bytes - account->held_bytes)) {
+            if (!evict_for(account, own_bytes)) break;
+        } else if (atomic_compare_exchange_weak(&budget->held_bytes, &held_bytes, held_bytes + size_bytes)) {
+            add_to_account(account, size_bytes);
+            account->is_admitted |= is_large(account, own_bytes);
+            return true;
+        }
     }
     account->refusal = fits(account, own_bytes, 0) ? EVD_BUDGET_BUSY : EVD_BUDGET_TOO_SMALL;
     budget->refusals++;

@@ -48,10 +48,7 @@ struct evd_outcome evd_memory_exhaustion(const struct evd_call *call) {
     const enum evd_budget_refusal refusal = account == NULL ? EVD_BUDGET_NOT_REFUSED : account->refusal;
     switch (refusal) {
     case EVD_BUDGET_NOT_REFUSED: break;
-    case EVD_BUDGET_BUSY:
-        evd_result_cache_shrink(
-            call->runtime->results); /* or a request that would fit alone might never get its turn */
-        return (struct evd_outcome){.code = EVD_BUSY, .detail = EVD_TEXT(EVD_BUDGET_BUSY_DETAIL)};
+    case EVD_BUDGET_BUSY: return (struct evd_outcome){.code = EVD_BUSY, .detail = EVD_TEXT(EVD_BUDGET_BUSY_DETAIL)};
     case EVD_BUDGET_TOO_SMALL:
         return (struct evd_outcome){.code = EVD_OUT_OF_MEMORY,
                                     .detail = EVD_TEXT("This request needs more memory than the server allows. Ask the "

@@ -13,7 +13,7 @@
 #include <stdatomic.h>
 #include <sys/queue.h>
 
-enum { BUCKETS = 16384, BUDGET_DIVISOR = 4, FIRST_BLOCK_BYTES = 1024 };
+enum { BUCKETS = 16384, FIRST_BLOCK_BYTES = 1024 };
 
 const struct evd_parameter evd_parameter_uncached = {.name = "uncached", .kind = EVD_PARAMETER_FLAG};
 
@@ -35,7 +35,6 @@ struct evd_cached_part {
 };
 
 struct evd_result_cache {
-    size_t limit_bytes;
     _Atomic uint64_t misses, part_hits, part_misses;
 
     pthread_mutex_t mutex; /* of all below, and of the entries' links and users */
@@ -45,17 +44,6 @@ struct evd_result_cache {
     size_t size_bytes, unused_bytes;
     struct evd_budget_account account;
 };
-
-struct evd_result_cache *evd_result_cache_new(struct evd_budget *budget) {
-    struct evd_result_cache *cache = calloc(1, sizeof *cache);
-    if (cache == NULL) abort();
-    (void)pthread_mutex_init(&cache->mutex, NULL);
-    TAILQ_INIT(&cache->unused);
-    TAILQ_INIT(&cache->by_age);
-    cache->account.budget = budget;
-    cache->limit_bytes = EVD_LIMIT_RESULT_CACHE_BYTES + (budget == NULL ? 0 : budget->limit_bytes / BUDGET_DIVISOR);
-    return cache;
-}
 
 /* The table. These need the mutex. */
 
@@ -67,6 +55,7 @@ static void resize(struct evd_result_cache *cache, size_t size_bytes) {
     const size_t before = charged_bytes_of(cache->size_bytes), after = charged_bytes_of(size_bytes);
     if (after > before) evd_budget_overdraw(&cache->account, after - before);
     if (after < before) evd_budget_release(&cache->account, before - after);
+    if (cache->account.budget != NULL) cache->account.budget->cache.held_bytes = after;
     cache->size_bytes = size_bytes;
 }
 
@@ -132,14 +121,13 @@ static int64_t now_ms_of(const struct evd_call *call) {
     return evd_clock_monotonic_ms(call->runtime->options.clock);
 }
 
-static bool is_budget_below_half(const struct evd_result_cache *cache) {
-    const struct evd_budget *budget = cache->account.budget;
-    return budget == NULL || budget->held_bytes < budget->limit_bytes / 2;
-}
-
-/* The size that the cache may have now. Requests come first, so it takes nothing from a budget that is half full. */
+/* The size that the cache may have now. Together with the work, it leaves a quarter of the budget free. */
 static size_t room_bytes_of(const struct evd_result_cache *cache) {
-    return is_budget_below_half(cache) ? cache->limit_bytes : EVD_LIMIT_RESULT_CACHE_BYTES;
+    const struct evd_budget *budget = cache->account.budget;
+    if (budget == NULL) return EVD_LIMIT_RESULT_CACHE_BYTES;
+    const size_t quarter_bytes = budget->limit_bytes / 4, work_bytes = evd_budget_work_bytes(budget);
+    const size_t taken_bytes = work_bytes > quarter_bytes ? work_bytes : quarter_bytes;
+    return EVD_LIMIT_RESULT_CACHE_BYTES + (taken_bytes < 3 * quarter_bytes ? 3 * quarter_bytes - taken_bytes : 0);
 }
 
 /* The entry has one user, the caller. Returns whether there was room. */
@@ -189,24 +177,38 @@ static void entry_unref(struct evd_cached_part *entry) {
     (void)pthread_mutex_unlock(&cache->mutex);
 }
 
-static void trim_locking(struct evd_result_cache *cache, size_t most_bytes, int64_t now_ms) {
+void evd_result_cache_expire(struct evd_result_cache *cache, int64_t now_ms) {
     (void)pthread_mutex_lock(&cache->mutex);
-    trim(cache, most_bytes, now_ms);
+    trim(cache, room_bytes_of(cache), now_ms);
     (void)pthread_mutex_unlock(&cache->mutex);
 }
 
-void evd_result_cache_expire(struct evd_result_cache *cache, int64_t now_ms) {
-    trim_locking(cache, room_bytes_of(cache), now_ms);
+static bool evict(void *self) {
+    struct evd_result_cache *cache = self;
+    (void)pthread_mutex_lock(&cache->mutex);
+    struct evd_cached_part *oldest = cache->account.held_bytes > 0 ? TAILQ_FIRST(&cache->unused) : NULL;
+    const bool is_evicted = oldest != NULL;
+    if (is_evicted) drop(oldest);
+    (void)pthread_mutex_unlock(&cache->mutex);
+    return is_evicted;
 }
 
-void evd_result_cache_shrink(struct evd_result_cache *cache) {
-    trim_locking(cache, EVD_LIMIT_RESULT_CACHE_BYTES, INT64_MIN);
+struct evd_result_cache *evd_result_cache_new(struct evd_budget *budget) {
+    struct evd_result_cache *cache = calloc(1, sizeof *cache);
+    if (cache == NULL) abort();
+    (void)pthread_mutex_init(&cache->mutex, NULL);
+    TAILQ_INIT(&cache->unused);
+    TAILQ_INIT(&cache->by_age);
+    cache->account.budget = budget;
+    if (budget != NULL) budget->cache = (struct evd_budget_cache){.evict = evict, .self = cache};
+    return cache;
 }
 
 void evd_result_cache_free(struct evd_result_cache *cache) {
     if (cache == NULL) return;
     trim(cache, 0, INT64_MAX);
     assert(cache->size_bytes == 0);
+    if (cache->account.budget != NULL) cache->account.budget->cache.evict = NULL;
     (void)pthread_mutex_destroy(&cache->mutex);
     free(cache);
 }
@@ -292,9 +294,14 @@ struct evd_text evd_result_cache_get_current(struct evd_call *call, evd_uuid id,
     return result;
 }
 
-struct evd_text evd_result_cache_get_whole(struct evd_call *call, evd_uuid id, struct evd_arena *arena) {
+void evd_cached_bytes_put(struct evd_call *call, evd_uuid key, struct evd_text bytes) {
+    if (!evd_uuid_is_nil(key)) evd_result_cache_put(call, key, bytes);
+}
+
+struct evd_text evd_cached_bytes_get(struct evd_call *call, evd_uuid key, struct evd_arena *arena) {
+    if (evd_uuid_is_nil(key)) return EVD_TEXT("");
     struct evd_result_cache *cache = call->runtime->results;
-    const struct evd_text result = get_whole(call, id, 0, arena);
+    const struct evd_text result = get_whole(call, key, 0, arena);
     atomic_fetch_add(result.size_bytes == 0 ? &cache->part_misses : &cache->part_hits, 1);
     return result;
 }
@@ -358,7 +365,7 @@ struct evd_arena *evd_cached_part_arena(struct evd_cached_part *part) {
 }
 
 bool evd_cached_part_may_grow(const struct evd_cached_part *part) {
-    return part->arena.held_bytes <= part->cache->limit_bytes / 3 && is_budget_below_half(part->cache);
+    return part->arena.held_bytes <= room_bytes_of(part->cache) / 4;
 }
 
 void evd_cached_part_share(struct evd_call *call, evd_uuid id, struct evd_cached_part *part, const void *value) {

@@ -11,6 +11,8 @@
  * A person who holds 1/4 can start no more large work. One who holds 1/8 in small amounts can start no more small
  * work either, unless it is urgent. That leaves room for other people's.
  *
+ * A cache may fill what is free. It gives way to all work, so it causes no refusal.
+ *
  * The budget is thread-safe. An account belongs to one thread at a time. Nothing here waits.
  */
 #ifndef EVIDENCED_BASE_BUDGET_H
@@ -31,9 +33,17 @@ struct evd_budget_person {
     _Atomic size_t small_bytes; /* of each account, as much as small work may hold */
 };
 
+struct evd_budget_cache {
+    _Atomic size_t held_bytes; /* its part of the budget's */
+    /** Frees something. False if it cannot. NULL without a cache; set it before other threads use the budget. */
+    bool (*evict)(void *self);
+    void *self;
+};
+
 struct evd_budget {
     size_t limit_bytes;
     _Atomic size_t held_bytes;
+    struct evd_budget_cache cache;
     struct evd_budget_person people[EVD_BUDGET_PEOPLE]; /* by a hash: two people rarely share a quarter */
     _Atomic uint64_t refusals;
 };
@@ -54,12 +64,15 @@ struct evd_budget_account {
     enum evd_budget_refusal refusal; /* the latest; its reader clears it */
 };
 
+/** What is held apart from the cache. */
+size_t evd_budget_work_bytes(const struct evd_budget *budget);
+
 /* In these functions, `account` may be NULL for memory outside any budget. */
 
 /** Counts all that the account holds against a person. Only the first call has an effect. */
 void evd_budget_assign(struct evd_budget_account *account, size_t person_hash);
 
-/** Is less than 1/8 of the budget taken? Otherwise, what can wait on disk should do so. */
+/** Does work hold less than 1/8 of the budget? Otherwise, what can wait on disk should do so. */
 bool evd_budget_is_ample(const struct evd_budget_account *account);
 
 /** Charges size_bytes. False: nothing was charged, and account->refusal says why. */

@@ -16,8 +16,11 @@ void evd_result_cache_put(struct evd_call *call, evd_uuid id, struct evd_text re
 /** Up to `most_bytes` from the offset on, in the attempt's arena. Empty after a miss, and at or beyond the end. */
 struct evd_text evd_result_cache_get(struct evd_call *call, evd_uuid id, size_t offset_bytes, size_t most_bytes);
 
-/** All of it, copied to `arena`. Empty after a miss. The metrics count it as a part. */
-struct evd_text evd_result_cache_get_whole(struct evd_call *call, evd_uuid id, struct evd_arena *arena);
+/* Bytes under a digest of all that they were made from. With a nil key, these two do nothing and miss. */
+
+/** A copy in `arena`. Empty after a miss. The metrics count it as a part. */
+struct evd_text evd_cached_bytes_get(struct evd_call *call, evd_uuid key, struct evd_arena *arena);
+void evd_cached_bytes_put(struct evd_call *call, evd_uuid key, struct evd_text bytes);
 
 /* Results of a whole project. */
 
@@ -80,14 +83,11 @@ struct evd_result_cache_metrics evd_result_cache_metrics(const struct evd_runtim
 struct evd_budget;
 
 /**
- * The cache holds up to EVD_LIMIT_RESULT_CACHE_BYTES, which the daemon sets aside. It may also take a quarter of the
- * budget, and is charged for that. Borrows the budget, which may be NULL.
+ * The cache holds up to EVD_LIMIT_RESULT_CACHE_BYTES, which the daemon sets aside. It may also take half of the
+ * budget, until work needs that. Borrows the budget, which may be NULL.
  */
 struct evd_result_cache *evd_result_cache_new(struct evd_budget *budget);
 void evd_result_cache_free(struct evd_result_cache *cache);
 void evd_result_cache_expire(struct evd_result_cache *cache, int64_t now_ms);
-
-/** Returns the cache's memory to the budget, apart from the parts in use. */
-void evd_result_cache_shrink(struct evd_result_cache *cache);
 
 #endif

@@ -7,9 +7,11 @@
 #include "evidenced/records/keys.h"
 #include "runtime/private.h"
 
-#define BUDGET_BYTES (64 * EVD_MIB)
-#define LIMIT_BYTES  (EVD_LIMIT_RESULT_CACHE_BYTES + BUDGET_BYTES / 4)
-#define PART_BYTES   (10 * EVD_MIB) /* four of them fit */
+#define BUDGET_BYTES (32 * EVD_MIB)
+#define LIMIT_BYTES  (EVD_LIMIT_RESULT_CACHE_BYTES + BUDGET_BYTES / 2)
+#define PART_BYTES   (7 * EVD_MIB)
+
+enum { FITTING_PARTS = 6 };
 
 static const struct evd_command view = {.commit = EVD_COMMIT_READ};
 static struct evd_budget budget;
@@ -51,7 +53,7 @@ static const char *borrow(uint64_t number) {
 }
 
 static void fill(void) {
-    for (uint64_t number = 0; number < 4; number++)
+    for (uint64_t number = 0; number < FITTING_PARTS; number++)
         (void)share(number, 'a');
 }
 
@@ -63,14 +65,14 @@ START_TEST(the_least_recently_used_part_makes_room) {
     begin();
     fill();
     evd_arena_done(&holder);
-    for (uint64_t number = 0; number < 4; number++) {
+    for (uint64_t number = 0; number < FITTING_PARTS; number++) {
         if (number != 1) ck_assert_ptr_nonnull(borrow(number));
         evd_arena_done(&holder);
     }
-    (void)share(4, 'a');
+    (void)share(FITTING_PARTS, 'a');
     ck_assert_ptr_null(borrow(1));
     ck_assert_ptr_nonnull(borrow(0));
-    ck_assert_ptr_nonnull(borrow(4));
+    ck_assert_ptr_nonnull(borrow(FITTING_PARTS));
     ck_assert_uint_le(size_bytes(), LIMIT_BYTES);
     end();
 }
@@ -79,9 +81,9 @@ END_TEST
 START_TEST(a_part_without_room_stays_with_its_request) {
     begin();
     fill();
-    ck_assert_int_eq(*share(4, 'b'), 'b');
+    ck_assert_int_eq(*share(FITTING_PARTS, 'b'), 'b');
     ck_assert_uint_ge(account.held_bytes, PART_BYTES);
-    ck_assert_ptr_null(borrow(4));
+    ck_assert_ptr_null(borrow(FITTING_PARTS));
     ck_assert_ptr_nonnull(borrow(0));
     end();
 }
@@ -100,15 +102,38 @@ START_TEST(a_replaced_part_lasts_and_counts_until_its_holder_ends) {
 }
 END_TEST
 
-START_TEST(the_budget_pays_for_what_is_not_set_aside_and_gets_it_back) {
+START_TEST(the_budget_pays_for_what_is_not_set_aside) {
     begin();
     fill();
     evd_arena_done(&holder);
     ck_assert_uint_eq(account.held_bytes, 0);
     ck_assert_uint_eq(budget.held_bytes, size_bytes() - EVD_LIMIT_RESULT_CACHE_BYTES);
-    evd_result_cache_shrink(runtime.results);
-    ck_assert_uint_eq(budget.held_bytes, 0);
-    ck_assert_uint_gt(size_bytes(), 3 * PART_BYTES);
+    ck_assert(evd_budget_is_ample(&account));
+    end();
+}
+END_TEST
+
+START_TEST(work_evicts_only_what_it_needs_and_is_not_refused) {
+    const size_t work_bytes = BUDGET_BYTES / 8 * 5;
+    begin();
+    fill();
+    evd_arena_done(&holder);
+    ck_assert(!evd_budget_take(&account, BUDGET_BYTES)); /* no eviction could help */
+    ck_assert_uint_gt(size_bytes(), FITTING_PARTS * PART_BYTES);
+    ck_assert(evd_budget_take(&account, work_bytes));
+    ck_assert_uint_eq(size_bytes() / PART_BYTES, FITTING_PARTS - 1);
+    evd_budget_release(&account, work_bytes);
+    end();
+}
+END_TEST
+
+START_TEST(work_evicts_no_part_that_is_in_use) {
+    struct evd_budget_account other = {.budget = &budget};
+    begin();
+    fill();
+    ck_assert(!evd_budget_take(&other, BUDGET_BYTES / 8 * 5));
+    ck_assert_int_eq(other.refusal, EVD_BUDGET_BUSY);
+    ck_assert_int_eq(*borrow(0), 'a');
     end();
 }
 END_TEST
@@ -157,6 +182,6 @@ END_TEST
 
 EVD_TEST_MAIN("runtime: the result cache", the_least_recently_used_part_makes_room,
               a_part_without_room_stays_with_its_request, a_replaced_part_lasts_and_counts_until_its_holder_ends,
-              the_budget_pays_for_what_is_not_set_aside_and_gets_it_back,
-              a_small_part_holds_little_more_than_its_content, a_part_that_was_used_lately_is_freed_when_it_expires,
-              parts_serve_neither_another_project_nor_a_command)
+              the_budget_pays_for_what_is_not_set_aside, work_evicts_only_what_it_needs_and_is_not_refused,
+              work_evicts_no_part_that_is_in_use, a_small_part_holds_little_more_than_its_content,
+              a_part_that_was_used_lately_is_freed_when_it_expires, parts_serve_neither_another_project_nor_a_command)

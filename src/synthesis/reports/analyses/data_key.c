@@ -52,14 +52,6 @@ evd_uuid evd_report_analysis_key(struct evd_call *call, const struct evd_report 
 
 /* Values. */
 
-struct evd_text evd_cached_bytes_get(struct evd_call *call, evd_uuid key, struct evd_arena *arena) {
-    return evd_uuid_is_nil(key) ? EVD_TEXT("") : evd_result_cache_get_whole(call, key, arena);
-}
-
-void evd_cached_bytes_put(struct evd_call *call, evd_uuid key, struct evd_text bytes) {
-    if (!evd_uuid_is_nil(key)) evd_result_cache_put(call, key, bytes);
-}
-
 /* A computed view may exceed a bound that the decoder enforces. It is then computed each time. */
 void *evd_cached_view_get(struct evd_call *call, evd_uuid key, const struct evd_type *type, struct evd_arena *arena) {
     const struct evd_text bson =

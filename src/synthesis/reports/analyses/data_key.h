@@ -5,6 +5,7 @@
 #ifndef SYNTHESIS_REPORTS_ANALYSES_DATA_KEY_H
 #define SYNTHESIS_REPORTS_ANALYSES_DATA_KEY_H
 
+#include "evidenced/runtime/result_cache.h"
 #include "synthesis/reports/reader/report.h"
 
 /*
@@ -27,10 +28,6 @@ evd_uuid evd_data_key_with(evd_uuid key, const char *name, struct evd_text input
 /** Likewise, with a struct as it would be stored. `record` may be NULL. */
 evd_uuid evd_data_key_with_record(evd_uuid key, const struct evd_type *type, const void *record,
                                   struct evd_arena *scratch);
-
-/** A copy in `arena`. Empty after a miss. */
-struct evd_text evd_cached_bytes_get(struct evd_call *call, evd_uuid key, struct evd_arena *arena);
-void evd_cached_bytes_put(struct evd_call *call, evd_uuid key, struct evd_text bytes);
 
 /** A copy in `arena`, without the members that are not stored. NULL after a miss. */
 void *evd_cached_view_get(struct evd_call *call, evd_uuid key, const struct evd_type *type, struct evd_arena *arena);
