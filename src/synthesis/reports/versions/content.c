@@ -2,6 +2,7 @@
 #include "evidenced/domain/as_of.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
+#include "evidenced/runtime/result_cache.h"
 #include "evidenced/runtime/seal.h"
 #include "evidenced/synthesis/domain/manuscript/left_out.h"
 #include "evidenced/synthesis/domain/manuscript/page_notices.h"
@@ -292,9 +293,26 @@ static void markdown_read(struct evd_call *call, const struct evd_export_stream 
     file->content = evd_buffer_text(&out);
 }
 
+/* Nil unless the caller may read the content of the path's version, and the cache serves the call. */
+static evd_uuid parts_key_of(struct evd_call *call) {
+    const struct evd_flow_report *version = NULL;
+    if (!evd_result_cache_serves(call) || evd_path_version_read(call, &version).code != EVD_OK) return evd_uuid_nil();
+    const struct evd_version_file *file = evd_version_file_find(version, EVD_VERSION_CONTENT);
+    return file == NULL || evd_version_is_hidden(call, version) ? evd_uuid_nil()
+                                                                : evd_uuid_derive("versionParts", &file->digest, 1);
+}
+
+/* Parsing the content takes ten times as long as sending the result, which no later change affects. */
 static void parts_read(struct evd_call *call, const struct evd_export_stream *stream) {
-    const struct evd_version_content *content = read_stored_content(call);
     (void)stream;
+    evd_call_arena(call)->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
+    const evd_uuid key = parts_key_of(call);
+    const struct evd_text known = evd_cached_bytes_get(call, key, evd_call_arena(call));
+    if (known.size_bytes > 0) {
+        *EVD_CALL_STATE(call, evd_whole_file) = (struct evd_whole_file){.content = known};
+        return;
+    }
+    const struct evd_version_content *content = read_stored_content(call);
     if (content == NULL) return;
     struct evd_manuscript_parts parts = evd_manuscript_split(content->manuscript, evd_call_arena(call));
     if (evd_version_may_reverse_hazards(content))
@@ -305,6 +323,7 @@ static void parts_read(struct evd_call *call, const struct evd_export_stream *st
                     evd_view_json_bytes(&evd_type_manuscript_parts, &parts, evd_call_arena(call)));
     evd_json_write(&evd_type_manuscript_parts, &parts, &out);
     file->content = evd_buffer_text(&out);
+    evd_cached_bytes_put(call, key, file->content);
 }
 
 const struct evd_export_source evd_source_version_content = EVD_WHOLE_FILE_SOURCE(content_read),
