@@ -1,15 +1,17 @@
 /* The checks before publishing. They are an export, so that they see the project exactly as its files do. */
 #include "synthesis/reports/reader/checks.h"
-#include "evidenced/workflow/flow_profiles.h"
 #include "synthesis/reports/manuscript/manuscript.h"
 #include "synthesis/reports/reader/export_read.h"
 
+static bool has_arguments(const struct evd_call *call) {
+    for (const struct evd_parameter *const *each = call->command->query; each != NULL && *each != NULL; each++)
+        if (evd_call_argument(call, *each).count > 0) return true;
+    return false;
+}
+
 /* The Checks page also asks for the Overview, whose findings are the same unless the request changes the rules. */
 static bool has_overview_rules(struct evd_call *call, const struct evd_report *report) {
-    return evd_export_shows_revision(call) && report->former_workflow == NULL &&
-           evd_call_argument(call, &evd_parameter_screening).count == 0 &&
-           evd_call_argument(call, &evd_parameter_eligibility).count == 0 &&
-           evd_call_argument(call, &evd_parameter_previous).count == 0;
+    return evd_export_shows_revision(call) && report->former_workflow == NULL && !has_arguments(call);
 }
 
 static void checks_read(struct evd_call *call, const struct evd_export_stream *stream) {
