@@ -1,8 +1,10 @@
 #include "evidenced/workflow/doubtful_merges.h"
 
+#include "evidenced/base/array.h"
 #include "evidenced/domain/references/identity_holder.h"
 #include "evidenced/domain/references/merge.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/result_cache.h"
 #include "evidenced/workflow/merge.h"
 
 #include <assert.h>
@@ -65,32 +67,64 @@ static void read_aliases(struct evd_call *call, struct evd_doubtful_merges *page
     if (count < PAGE_RECORDS) page->next = (struct evd_merge_walk){.is_at_citations = true};
 }
 
-/*
- * A match is doubtful only if it also differs from the study's original fields. Those are in the citation that added
- * the study, which has the study's id. Few matches get that far.
- */
-static bool is_doubtful_match(struct evd_call *call, const struct evd_study_row *record,
-                              const struct evd_study *study) {
-    const struct evd_study_row current = evd_study_row_of(study);
-    const struct evd_citation *first;
-    if (!evd_records_share_only_doi(record, &current, evd_call_arena(call))) return false;
-    EVD_WANT(call, CITATION, study->base.id, &first);
-    evd_reader_fetch(call);
-    return first == NULL || evd_records_share_only_doi(record, first->record, evd_call_arena(call));
+static bool is_match(const struct evd_citation *citation) {
+    return !evd_uuid_equal(citation->base.id, citation->study);
 }
 
+/* A citation's record never changes, and the copy's id changes when one is deleted. */
+static evd_uuid suspects_key(evd_uuid copy, const struct evd_citation *const *citations, size_t count,
+                             struct evd_arena *arena) {
+    evd_uuid *ids = EVD_NEW_ARRAY(arena, evd_uuid, 2 * count);
+    for (size_t i = 0; i < count; i++) {
+        ids[2 * i] = citations[i]->base.id;
+        ids[2 * i + 1] = citations[i]->study;
+    }
+    const struct evd_text parts[] = {evd_uuid_part(&copy), {(const char *)ids, 2 * count * sizeof *ids}};
+    return evd_uuid_derive("suspectMatches", parts, EVD_COUNT_OF(parts));
+}
+
+/*
+ * By citation: is it a match that shares only a DOI with the study's original fields? Those are in the citation that
+ * added the study, which has the study's id.
+ */
+static const bool *read_suspects(struct evd_call *call, const struct evd_citation *const *citations, size_t count,
+                                 evd_uuid copy) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const evd_uuid key = evd_uuid_is_nil(copy) ? copy : suspects_key(copy, citations, count, arena);
+    const struct evd_text known = evd_cached_bytes_get(call, key, arena);
+    if (known.size_bytes > 0) return (const bool *)known.bytes;
+    const struct evd_citation **firsts = EVD_NEW_ARRAY(arena, const struct evd_citation *, count);
+    bool *suspects = EVD_NEW_ARRAY(arena, bool, count);
+    for (size_t i = 0; i < count; i++)
+        if (is_match(citations[i])) EVD_WANT(call, CITATION, citations[i]->study, &firsts[i]);
+    evd_reader_fetch(call);
+    bool is_settled = true; /* a migration may still add a missing one */
+    for (size_t i = 0; i < count; i++) {
+        if (!is_match(citations[i])) continue;
+        is_settled &= firsts[i] != NULL;
+        suspects[i] = firsts[i] == NULL || evd_records_share_only_doi(citations[i]->record, firsts[i]->record, arena);
+    }
+    if (is_settled)
+        evd_cached_bytes_put(call, key, (struct evd_text){(const char *)suspects, count * sizeof *suspects});
+    return suspects;
+}
+
+/* A match is doubtful if it differs both from the study's original fields and from its current ones. */
 struct evd_doubtful_merges evd_doubtful_matches_read(struct evd_call *call, const struct evd_citation *const *citations,
-                                                     size_t count) {
+                                                     size_t count, evd_uuid copy) {
     const struct evd_study **studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, count);
+    const bool *suspects = read_suspects(call, citations, count, copy);
     struct evd_doubtful_merges found = {0};
     for (size_t i = 0; i < count; i++)
-        if (!evd_uuid_equal(citations[i]->base.id, citations[i]->study))
-            EVD_WANT(call, STUDY, citations[i]->study, &studies[i]);
+        if (suspects[i]) EVD_WANT(call, STUDY, citations[i]->study, &studies[i]);
     evd_reader_fetch(call);
-    for (size_t i = 0; i < count; i++)
-        if (studies[i] != NULL && is_doubtful_match(call, citations[i]->record, studies[i]))
+    for (size_t i = 0; i < count; i++) {
+        if (studies[i] == NULL) continue;
+        const struct evd_study_row current = evd_study_row_of(studies[i]);
+        if (evd_records_share_only_doi(citations[i]->record, &current, evd_call_arena(call)))
             add_doubt(call, &found, studies[i],
                       (struct evd_doubtful_merge){.id = citations[i]->base.id, .hidden = *citations[i]->record});
+    }
     return found;
 }
 
@@ -104,7 +138,7 @@ static void read_citations(struct evd_call *call, struct evd_doubtful_merges *pa
     evd_reader_scan(call, &scan, &citations, &count);
     if (count > 0) next.after_id = citations[count - 1]->base.id;
     next.is_done = count < PAGE_RECORDS;
-    *page = evd_doubtful_matches_read(call, citations, count);
+    *page = evd_doubtful_matches_read(call, citations, count, evd_uuid_nil());
     page->next = next;
 }
 

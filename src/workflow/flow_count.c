@@ -48,18 +48,23 @@ static void visit_operation(struct evd_flow_walk *walk, const void *record) {
 }
 
 void evd_flow_walk_add_study(struct evd_flow_walk *walk, const struct evd_study *study,
-                             const struct evd_study *screened) {
+                             const struct evd_study *screened, const struct evd_flow_result *known) {
+    struct evd_arena *arena = evd_call_arena(walk->call);
     if (evd_study_was_undone(study, evd_stamp_ms(walk->time.searches))) return;
-    struct evd_study past = *screened;
-    if (!evd_study_exists(&past)) past.removed = NULL; /* its import was undone later */
-    evd_flow_add_study(walk->tally, &past, evd_flow_classify(walk->rules, &past, evd_call_arena(walk->call)));
+    if (!evd_study_exists(screened)) { /* its import was undone later */
+        struct evd_study *past = evd_arena_copy(arena, screened, sizeof *screened);
+        past->removed = NULL;
+        screened = past;
+        known = NULL;
+    }
+    evd_flow_add_study(walk->tally, screened, known != NULL ? *known : evd_flow_classify(walk->rules, screened, arena));
 }
 
 static void visit_study(struct evd_flow_walk *walk, const void *record) {
     const struct evd_study *study = record;
     if (study->added_at > evd_stamp_ms(walk->time.studies)) return;
     evd_flow_walk_add_study(walk, study,
-                            evd_screened_study_at(walk->call, walk->rules->workflow, study, walk->time.studies));
+                            evd_screened_study_at(walk->call, walk->rules->workflow, study, walk->time.studies), NULL);
 }
 
 void evd_flow_walk_add_citation(struct evd_flow_walk *walk, const struct evd_citation *citation) {

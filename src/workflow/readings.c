@@ -28,6 +28,7 @@ struct evd_run_results evd_run_results_of(const struct evd_model_run *const *run
         results.of_run[i] = results.of_run[first_like(&results, i)];
         if (results.of_run[i] != NULL) continue;
         results.of_run[i] = EVD_NEW(arena, struct evd_profile_results);
+        results.of_run[i]->first_run = i;
         results.of_run[i]->by_study = evd_uuid_map_of(arena, EXPECTED_STUDIES);
     }
     return results;
@@ -36,8 +37,8 @@ struct evd_run_results evd_run_results_of(const struct evd_model_run *const *run
 void evd_run_results_add(const struct evd_run_results *results, const struct evd_study *study,
                          struct evd_arena *scratch) {
     for (size_t i = 0; i < results->count; i++) {
-        if (first_like(results, i) != i) continue;
         struct evd_profile_results *own = results->of_run[i];
+        if (own->first_run != i) continue;
         const enum evd_screening_result result =
             evd_model_run_result(results->runs[i], results->workflow, study, scratch);
         if (result == EVD_SCREENING_PENDING) continue;

@@ -117,9 +117,10 @@ test('a report computes only the parts that a change touched', async () => {
 
   const COPIES = 3; // of the studies, their citations and their votes
   const SUMMARIES = 4; // of each trial: for the analyses, the results not pooled, the checks and the characteristics
-  const ANALYSES = 1;
+  const MATCHES = 1; // the doubtful ones of a batch of citations
+  const ANALYSES = 3; // the one that is written, their checks, and what they pool
   const RATINGS = 2; // the checks make the summary of findings, and the manuscript finds it
-  const parts = COPIES + 4 * SUMMARIES + ANALYSES + RATINGS;
+  const parts = COPIES + MATCHES + 4 * SUMMARIES + ANALYSES + RATINGS;
   assert.deepEqual(await lookups(uncached(MANUSCRIPT)), { results: 0, hits: 0, misses: 0 });
   await lookups(MANUSCRIPT);
   await made.changes['vote']!(none);

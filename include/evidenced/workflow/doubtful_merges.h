@@ -35,9 +35,9 @@ struct evd_doubtful_merges evd_doubtful_merges_read(struct evd_call *call, struc
 
 /**
  * Which of these citations did an import match to a study with which they share only a DOI? Reads from the store. The
- * result's `next` is not set.
+ * result's `next` is not set. `copy` is the evd_copy_walk_id of their walk, or nil.
  */
 struct evd_doubtful_merges evd_doubtful_matches_read(struct evd_call *call, const struct evd_citation *const *citations,
-                                                     size_t count);
+                                                     size_t count, evd_uuid copy);
 
 #endif

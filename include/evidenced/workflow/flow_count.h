@@ -38,10 +38,10 @@ struct evd_outcome evd_flow_walk_begin(struct evd_flow_walk *walk);
 
 /**
  * Call it for each study that had been added by time.studies, oldest first. `screened` is the study as it was then,
- * from evd_screened_study_at.
+ * from evd_screened_study_at. `known` is its evd_flow_classify, or NULL.
  */
 void evd_flow_walk_add_study(struct evd_flow_walk *walk, const struct evd_study *study,
-                             const struct evd_study *screened);
+                             const struct evd_study *screened, const struct evd_flow_result *known);
 void evd_flow_walk_add_citation(struct evd_flow_walk *walk, const struct evd_citation *citation);
 
 /** Finish the count, cache the flow and return it. */

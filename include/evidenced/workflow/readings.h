@@ -11,6 +11,7 @@ size_t evd_model_runs_read(struct evd_call *call, const struct evd_model_run *co
 
 /* The studies' results under one profile, which its runs' readings are compared with. */
 struct evd_profile_results {
+    size_t first_run;
     struct evd_uuid_map by_study; /* enum evd_screening_result; a pending study has none */
     int64_t decided, excluded;
 };

@@ -1,4 +1,5 @@
 // A small pooled review, and a change of every kind that a report can depend on.
+import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { confirm } from './analyses.js';
 import type { Caller, Schemas } from './caller.js';
@@ -31,6 +32,16 @@ const questionsWith = (outcome: string, risk: string) =>
     return question;
   });
 
+/** Makes it the review's form and stage. */
+async function addForm(review: Review, screening: Screening, name: string, outcome: string): Promise<void> {
+  const { admin, path } = review;
+  const form = { name, capacity: { target: 2 }, questions: questionsWith(outcome, 'Low') };
+  review.form = (await body(admin.post(`${path}/forms`, form))).id;
+  const stage = { name, formId: review.form, requiresInclude: screening.profile };
+  review.stage = (await body(admin.post(`${path}/stages`, stage))).id;
+  await body(admin.post(`${path}/forms/${review.form}/publications`, { baseVersion: 2 }));
+}
+
 export class ChangingReview {
   analysis = '';
   version = '';
@@ -40,6 +51,7 @@ export class ChangingReview {
   readonly #trials: string[] = [];
   readonly #unscreened: string[] = [];
   #formVersion = 1;
+  #outcome = 'Pain';
   #count = 0;
   #table = '';
 
@@ -53,13 +65,8 @@ export class ChangingReview {
 
   static async of(daemon: Daemon, random: (below: number) => number): Promise<ChangingReview> {
     const review = await stateKind(await Review.create(daemon));
-    const { admin, path } = review;
     const screening = await Screening.add(review, { agreement: { mode: 'dual' } });
-    const form = { name: 'Data', capacity: { target: 2 }, questions: questionsWith('Pain', 'Low') };
-    review.form = (await body(admin.post(`${path}/forms`, form))).id;
-    const stage = { name: 'Extraction', formId: review.form, requiresInclude: screening.profile };
-    review.stage = (await body(admin.post(`${path}/stages`, stage))).id;
-    await body(admin.post(`${path}/forms/${review.form}/publications`, { baseVersion: 2 }));
+    await addForm(review, screening, 'Data', 'Pain');
     const pair: [Caller, Caller] = [await review.member('admin', 'reviewer'), await review.member('reviewer')];
     const made = new ChangingReview(review, pair, screening, random);
     made.#unscreened.push(...(await made.#addRecords(UNSCREENED)));
@@ -229,6 +236,26 @@ export class ChangingReview {
       const { authors } = await this.#get(`studies/${this.#trials.at(-1)}`);
       await this.#editStudy(this.#pick(this.#trials.slice(0, -1)), { authors });
     },
+    /* A result in a form that no analysis reads is a finding, although no pooled data change. */
+    otherForm: async (pause) => {
+      const { review } = this;
+      const { form, stage } = review;
+      const [study = ''] = await this.#addRecords(1);
+      for (const reviewer of this.pair) await this.#vote(reviewer, study, 'include');
+      await addForm(review, this.screening, `Form ${this.#count++}`, this.#outcome);
+      const other = { form: review.form, stage: review.stage };
+      Object.assign(review, { form, stage });
+      await pause();
+      Object.assign(review, other);
+      const trial = trialWith({ '8 weeks': [12, 10] }, { outcome: { listed: 'pain' } });
+      for (const reviewer of this.pair) await complete(review, reviewer, study, trial());
+      await approve(review);
+      Object.assign(review, { form, stage });
+      const { findings }: Schemas['ReviewChecks'] = await this.#get('checks?uncached=true');
+      assert.ok(findings.some(({ cause }) => cause === 'otherForm'));
+      await pause();
+      await this.#post(`studies/${study}/remove`, { reason: 'Wrong paper' });
+    },
     retraction: () => markRetracted(this.review, this.#pick(this.#trials)),
     /* One row matches a trial, which adds a citation and changes no study. Undoing it deletes that citation. */
     import: async (pause) => {
@@ -239,7 +266,8 @@ export class ChangingReview {
       await body(this.review.admin.finish(`${this.review.path}/imports/${id}/undo`));
     },
     publication: async () => {
-      const questions = questionsWith(`Pain ${this.#count++}`, this.#pick(['Low', 'Low risk']));
+      this.#outcome = `Pain ${this.#count++}`;
+      const questions = questionsWith(this.#outcome, this.#pick(['Low', 'Low risk']));
       await republish(this.review, questions, { policy: { completed: 'keepCounted' } });
       this.#formVersion++;
     },

@@ -48,6 +48,7 @@ testUpgrade(
     } = await read(review, 'doubtful-merges');
     assert.deepEqual([total, await findings(), matched.hidden.pages, matched.aliasId], [2, 2, 'S5', undefined]);
     await split(review, merged.aliasId);
+    assert.equal(await findings(), 1);
     await review.addStudies([matched.hidden]);
     await body(review.admin.post(`${review.path}/doubtful-merges/approval`, { mergeId: matched.id }));
     assert.equal((await importCsv(review, WRONGLY_MERGED, '')).counts.matched, 5);

@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/checks/other_forms.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 
 #include <assert.h>
@@ -52,6 +53,19 @@ void evd_other_forms_append(struct evd_checks *checks, const struct evd_other_fo
     if (study == NULL) return;
     assert(study->next == NULL);
     memcpy(add_study(checks, study->form_id, study->form, study->id)->fits, study->fits, sizeof study->fits);
+}
+
+evd_uuid evd_other_forms_digest(const struct evd_checks *checks) {
+    evd_uuid digest = evd_uuid_nil();
+    for (const struct evd_other_form_study *study = checks->in_other_forms; study != NULL; study = study->next) {
+        const struct evd_text parts[] = {evd_uuid_part(&digest),
+                                         evd_uuid_part(&study->id),
+                                         evd_uuid_part(&study->form_id),
+                                         study->form,
+                                         {(const char *)study->fits, sizeof study->fits}};
+        digest = evd_uuid_derive("otherForms", parts, EVD_COUNT_OF(parts));
+    }
+    return digest;
 }
 
 void evd_other_forms_check(struct evd_checks *checks, size_t at, struct evd_text name,

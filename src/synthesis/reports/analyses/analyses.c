@@ -15,6 +15,7 @@
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/synthesis/reports/stored/grade_set.h"
 #include "evidenced/synthesis/reports/stored/synthesis_set.h"
+#include "synthesis/reports/analyses/accounts.h"
 #include "synthesis/reports/analyses/analysis_report.h"
 #include "synthesis/reports/reader/export_read.h"
 #include "synthesis/reports/results/results.h"

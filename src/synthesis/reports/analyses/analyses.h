@@ -13,26 +13,17 @@ struct evd_report_analyses {
     const struct evd_protocol_statements *statements; /* at the cut */
     struct evd_review_data data;                      /* grows as the forms are visited */
     struct evd_final_results finals;                  /* likewise, with EVD_REPORT_FINAL_RESULTS */
-    const struct evd_results_not_pooled *not_pooled;  /* see evd_report_not_pooled */
+    evd_uuid finals_digest;                           /* of the summaries that they were taken from */
     bool skips_other_outcomes;                        /* of the only analysis, and uncached: see outcome_pins.h */
     /* See data_key.h. */
     const struct evd_data_digests *digests;
     evd_uuid definitions;
-    /* Of the analyses that have been accounted for. */
+    /* See accounts.h. */
+    const struct evd_accounts *accounts;
     size_t accounted_count;
     struct evd_uuid_map is_pooled;
-    struct evd_uuids pooled; /* the ids of those studies */
+    struct evd_uuids pooled; /* the studies in the totals of the first `accounted_count` analyses */
 };
-
-/**
- * Records which studies and final results an analysis pools, so that later parts of the report need not pool it again.
- * Call it after every form was visited, in the order of the analyses. A second call for an analysis does nothing.
- */
-void evd_report_account(const struct evd_report *report, size_t at, const struct evd_pooling *pooling,
-                        struct evd_arena *scratch);
-
-/** Pools the analyses that nobody has accounted for. */
-void evd_report_account_rest(const struct evd_report *report, struct evd_arena *scratch);
 
 /** Sets report->analyses. Fetches. NotFound for the analysis in the path; StoreCorrupt. */
 struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_report *report);

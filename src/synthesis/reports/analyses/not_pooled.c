@@ -2,24 +2,13 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/records/json.h"
+#include "synthesis/reports/analyses/accounts.h"
 #include "synthesis/reports/reader/export_read.h"
 #include "synthesis/reports/results/results.h"
-
-#include <assert.h>
 
 #define HEADER "study,design,outcome,time,subgroup,unit,change,type,result,n,adjusted_for,reason,explanation,study_id"
 
 enum { ROWS_IN_BATCH = 500 };
-
-const struct evd_results_not_pooled *evd_report_not_pooled(struct evd_call *call, const struct evd_report *report) {
-    assert((report->request.parts & EVD_REPORT_FINAL_RESULTS) != 0);
-    struct evd_report_analyses *analyses = report->analyses;
-    if (analyses->not_pooled != NULL) return analyses->not_pooled;
-    evd_report_account_rest(report, evd_call_arena(call));
-    const struct evd_results_not_pooled list =
-        evd_results_not_pooled_of(&analyses->finals, analyses->plan, report->totals);
-    return analyses->not_pooled = evd_arena_copy(report->totals, &list, sizeof list);
-}
 
 static void write_row(struct evd_sheet_writer *writer, const struct evd_result_not_pooled *result) {
     const struct evd_text first[] = {result->label,
@@ -71,7 +60,7 @@ static void file_read(struct evd_call *call, const struct evd_export_stream *str
             file->outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});
     if (file->outcome.code == EVD_OK)
         file->outcome = evd_review_data_refuse(&report->analyses->data, evd_call_arena(call));
-    if (file->outcome.code == EVD_OK) file->list = evd_report_not_pooled(call, report);
+    if (file->outcome.code == EVD_OK) file->list = evd_report_accounts(call, report)->not_pooled;
 }
 
 static struct evd_outcome file_refuse(struct evd_call *call, struct evd_export_stream *stream) {
@@ -129,7 +118,7 @@ void evd_paper_add_not_pooled(struct evd_paper *paper) {
         {.name = "not-pooled.xlsx", .about = "The results that are in no analysis, as reported, with the reasons."},
         {.name = "not-pooled.csv", .about = "The same table as CSV."}};
     if (evd_review_data_refuse(&paper->report->analyses->data, evd_call_arena(paper->call)).code != EVD_OK) return;
-    const struct evd_results_not_pooled *list = evd_report_not_pooled(paper->call, paper->report);
+    const struct evd_results_not_pooled *list = evd_report_accounts(paper->call, paper->report)->not_pooled;
     if (list->results.count == 0 && list->unread_studies == 0) return;
     for (size_t i = 0; i < EVD_COUNT_OF(files); i++)
         add_file(paper, files[i], list);

@@ -4,12 +4,6 @@
 
 #include "synthesis/reports/analyses/analyses.h"
 
-/**
- * In report->totals. The report was read with EVD_REPORT_FINAL_RESULTS, its forms were visited, and its data are
- * complete. Pools the analyses that are not accounted for yet.
- */
-const struct evd_results_not_pooled *evd_report_not_pooled(struct evd_call *call, const struct evd_report *report);
-
 /** Nothing if every result is pooled, or if the analyses are left out. */
 void evd_paper_add_not_pooled(struct evd_paper *paper);
 

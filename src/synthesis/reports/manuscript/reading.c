@@ -20,9 +20,9 @@
 #include "evidenced/synthesis/domain/wording/names.h"
 #include "evidenced/synthesis/formats/figures/figure_pages.h"
 #include "evidenced/synthesis/formats/references/citation.h"
+#include "synthesis/reports/analyses/accounts.h"
 #include "synthesis/reports/analyses/analyses.h"
 #include "synthesis/reports/analyses/grade.h"
-#include "synthesis/reports/analyses/not_pooled.h"
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 #include "synthesis/reports/manuscript/described.h"
 #include "synthesis/reports/manuscript/written.h"
@@ -254,7 +254,7 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
         size_bytes += written->size_bytes;
     }
     for (size_t i = 0; i < reading->analyses.count; i++)
-        reading->analyses.items[i].not_pooled = evd_studies_not_pooled_in(&stored->finals, i);
+        reading->analyses.items[i].not_pooled = evd_report_accounts(reading->call, reading->report)->by_analysis[i];
     const struct evd_project_origin *origin = reading->report->methods.origin;
     reading->analyses.are_imported = origin != NULL && origin->kind.value != EVD_ORIGIN_SHEET;
     reading->analyses.retractions = &reading->retractions;
@@ -336,7 +336,8 @@ static void write_results(const struct evd_manuscript_reading *reading) {
     evd_bias_write_section(reading->forms, report->form_count, &evd_journal_renderer, builder, scratch);
     evd_analyses_write_results(reading->analyses, builder);
     evd_syntheses_write_results(reading->syntheses, builder, scratch);
-    evd_not_pooled_write_section(evd_report_not_pooled(reading->call, report), reading->analyses.count > 0, builder);
+    evd_not_pooled_write_section(evd_report_accounts(reading->call, report)->not_pooled, reading->analyses.count > 0,
+                                 builder);
     if (has_certainty(reading)) {
         evd_prose_section(builder, 2, "certainty", "Certainty of the evidence");
         evd_grade_write_tables(&reading->analyses.certainty, builder);

@@ -3,6 +3,7 @@
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/manuscript/retractions.h"
 #include "evidenced/synthesis/formats/figures/figure_pages.h"
+#include "synthesis/reports/analyses/accounts.h"
 #include "synthesis/reports/analyses/analyses.h"
 #include "synthesis/reports/analyses/analysis_report.h"
 #include "synthesis/reports/analyses/data_key.h"
@@ -45,8 +46,6 @@ struct evd_written_analysis evd_analysis_write(struct evd_call *call, const stru
         written = written_of(pooling, keeps_plots, part == NULL ? totals : evd_cached_part_arena(part), scratch);
         if (part != NULL) evd_cached_part_share(call, id, part, written);
         evd_report_account(report, at, pooling, scratch);
-    } else if (at == all->accounted_count) {
-        evd_report_account(report, at, evd_analysis_pool_totals(analysis, all->plan, &all->data, scratch), scratch);
     }
     evd_arena_rewind(scratch, mark);
     return *written;

@@ -161,13 +161,13 @@ void evd_report_checks_add(struct evd_call *call, struct evd_report_checks *read
 }
 
 void evd_report_checks_add_citations(struct evd_call *call, struct evd_report_checks *reading,
-                                     struct evd_records batch) {
+                                     const struct evd_copy_walk *walk, struct evd_records batch) {
     const struct evd_citation *const *citations = (const struct evd_citation *const *)batch.items;
     for (size_t i = 0; i < batch.count; i++) {
         evd_study_checks_add_citation(&reading->studies, citations[i]);
         evd_unsearched_add_citation(&reading->unsearched, citations[i]);
     }
-    check_merges(&reading->checks, evd_doubtful_matches_read(call, citations, batch.count));
+    check_merges(&reading->checks, evd_doubtful_matches_read(call, citations, batch.count, evd_copy_walk_id(walk)));
 }
 
 /* The findings. */
@@ -261,10 +261,6 @@ static void check_ratings(struct evd_call *call, const struct evd_report *report
     evd_reader_scope_end(call, &scope);
 }
 
-static void account(const void *report, size_t at, const struct evd_pooling *pooling, struct evd_arena *scratch) {
-    evd_report_account(report, at, pooling, scratch);
-}
-
 /* At least. Without screening, a form has studies that the flow does not include. */
 static size_t count_cited(const struct evd_report *report) {
     const struct evd_flow *flow = report->counted.flow; /* NULL: the stages have no order */
@@ -283,10 +279,7 @@ struct evd_review_checks evd_report_findings(struct evd_call *call, const struct
     evd_check_model_runs(call, &reading->runs, &reading->checks);
     evd_check_unsearched(&reading->checks, reading->unsearched);
     evd_study_checks_finish(&reading->studies);
-    const bool has_finals = (report->request.parts & EVD_REPORT_FINAL_RESULTS) != 0;
-    struct evd_review_size size =
-        evd_check_analyses(&reading->checks, report->analyses->plan, &report->analyses->data,
-                           (struct evd_pooling_observer){.see = has_finals ? account : NULL, .self = report});
+    struct evd_review_size size = evd_report_check_analyses(call, report);
     size.reports = count_cited(report);
     evd_check_review_size(&reading->checks, size);
     check_ratings(call, report);

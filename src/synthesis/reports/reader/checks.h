@@ -4,6 +4,7 @@
 
 #include "evidenced/domain/references/unsearched.h"
 #include "evidenced/synthesis/domain/checks/studies.h"
+#include "evidenced/synthesis/domain/versions/size.h"
 #include "evidenced/synthesis/reports/reader/open_findings.h"
 #include "evidenced/workflow/readings.h"
 #include "synthesis/reports/reader/parts.h"
@@ -28,6 +29,9 @@ struct evd_report_checks {
  */
 struct evd_open_findings evd_open_findings_keep(struct evd_call *call, const struct evd_report *report,
                                                 struct evd_review_checks checks);
+
+/** After every form was visited: adds the findings of the analyses, and returns their rows and listings. */
+struct evd_review_size evd_report_check_analyses(struct evd_call *call, const struct evd_report *report);
 
 /* The checks of one form. */
 struct evd_gold_checks {

@@ -60,7 +60,7 @@ void evd_report_contacts_add(struct evd_call *call, struct evd_report *report, c
 struct evd_report_checks *evd_report_checks_new(struct evd_call *call, const struct evd_report *report);
 void evd_report_checks_add(struct evd_call *call, struct evd_report_checks *reading, struct evd_cut_studies studies);
 void evd_report_checks_add_citations(struct evd_call *call, struct evd_report_checks *reading,
-                                     struct evd_records batch);
+                                     const struct evd_copy_walk *walk, struct evd_records batch);
 
 /** Sets each study's `untaken` as of the stamp. Fetches only for studies that others were merged into. */
 void evd_gold_batch_add_untaken(struct evd_call *call, evd_stamp stamp, const struct evd_gold_batch *batch);

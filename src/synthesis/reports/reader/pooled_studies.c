@@ -5,49 +5,10 @@
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/workflow/batch.h"
+#include "synthesis/reports/analyses/accounts.h"
 #include "synthesis/reports/analyses/analyses.h"
-#include "synthesis/reports/analyses/data_key.h"
 #include "synthesis/reports/versions/parts.h"
 #include "synthesis/reports/versions/versions.h"
-
-#include <assert.h>
-
-enum { EXPECTED_STUDIES = 1024 };
-
-static void add_rows(const struct evd_meta_result *meta, struct evd_uuid_map *seen, struct evd_uuids *ids) {
-    for (size_t i = 0; i < meta->row_count; i++) {
-        const struct evd_meta_row_result *row = &meta->row_results[i];
-        const struct evd_meta_fit *subtotal = meta->subgroup_count > 0 ? &meta->subgroups[row->subgroup].fit : NULL;
-        const evd_uuid study = meta->rows[i].study_id;
-        bool is_pooled = (meta->overall.status == EVD_META_FITTED && meta->overall.study_count > 1) ||
-                         (subtotal != NULL && subtotal->status == EVD_META_FITTED && subtotal->study_count > 1);
-        if (is_pooled && row->effect.estimability == EVD_META_ESTIMABLE && evd_uuid_map_add(seen, study))
-            *EVD_LIST_APPEND(seen->arena, *ids) = study;
-    }
-}
-
-void evd_report_account(const struct evd_report *report, size_t at, const struct evd_pooling *pooling,
-                        struct evd_arena *scratch) {
-    struct evd_report_analyses *analyses = report->analyses;
-    assert(at <= analyses->accounted_count);
-    if (at < analyses->accounted_count) return;
-    if (analyses->accounted_count++ == 0) evd_uuid_map_init(&analyses->is_pooled, report->totals, EXPECTED_STUDIES);
-
-    add_rows(&pooling->meta, &analyses->is_pooled, &analyses->pooled);
-    if ((report->request.parts & EVD_REPORT_FINAL_RESULTS) != 0)
-        evd_final_results_account(&analyses->finals, at, pooling, analyses->plan, &analyses->data, scratch);
-}
-
-void evd_report_account_rest(const struct evd_report *report, struct evd_arena *scratch) {
-    const struct evd_report_analyses *analyses = report->analyses;
-    for (size_t i = analyses->accounted_count; i < analyses->count; i++) {
-        const struct evd_arena_mark mark = evd_arena_mark(scratch);
-        evd_report_account(report, i,
-                           evd_analysis_pool_totals(&analyses->items[i], analyses->plan, &analyses->data, scratch),
-                           scratch);
-        evd_arena_rewind(scratch, mark);
-    }
-}
 
 /* In report->totals. */
 static struct evd_pooled_studies pooled_of(struct evd_call *call, const struct evd_report *report) {
@@ -55,8 +16,7 @@ static struct evd_pooled_studies pooled_of(struct evd_call *call, const struct e
     struct evd_arena *scratch = evd_call_arena(call);
     if (analyses->count == 0 || evd_review_data_refuse(&analyses->data, scratch).code != EVD_OK)
         return (struct evd_pooled_studies){0};
-    evd_report_account_rest(report, scratch);
-    return (struct evd_pooled_studies){.is_known = true, .ids = analyses->pooled};
+    return (struct evd_pooled_studies){.is_known = true, .ids = evd_report_accounts(call, report)->pooled};
 }
 
 /* The ids, and then a nil one if they are known. So it is never empty, which would be a miss of the cache. */
@@ -67,18 +27,6 @@ static struct evd_text pack(struct evd_pooled_studies pooled, struct evd_arena *
     evd_buffer_add(&out, pooled.ids.items, pooled.ids.count * sizeof end);
     evd_buffer_add(&out, &end, pooled.is_known ? sizeof end : 1);
     return evd_buffer_text(&out);
-}
-
-/* `report` is NULL if the review is too large. */
-static struct evd_text packed_of(struct evd_call *call, const struct evd_report *report) {
-    struct evd_arena *arena = evd_call_arena(call);
-    if (report == NULL) return pack((struct evd_pooled_studies){0}, arena);
-    const evd_uuid key = evd_data_key_with(evd_report_data_key(call, report), "pooledStudies", EVD_TEXT(""));
-    struct evd_text packed = evd_cached_bytes_get(call, key, arena);
-    if (packed.size_bytes > 0) return packed;
-    packed = pack(pooled_of(call, report), arena);
-    evd_cached_bytes_put(call, key, packed);
-    return packed;
 }
 
 struct evd_outcome evd_pooled_studies_read(struct evd_call *call, evd_stamp stamp,
@@ -98,7 +46,7 @@ struct evd_outcome evd_pooled_studies_read(struct evd_call *call, evd_stamp stam
         struct evd_report *report = NULL;
         const struct evd_outcome outcome = evd_analysed_report_read(call, request, &report);
         if (outcome.code != EVD_OK && outcome.code != EVD_SIZE_LIMIT_EXCEEDED) return outcome;
-        packed = packed_of(call, report);
+        packed = pack(report == NULL ? (struct evd_pooled_studies){0} : pooled_of(call, report), arena);
         evd_result_cache_put_current(call, id, packed);
     }
     size_t count = packed.size_bytes / sizeof(evd_uuid);

@@ -139,7 +139,9 @@ static void add_studies(struct walk *walk, struct evd_records batch) {
         const struct evd_study *stored = batch.items[i];
         if (stored->added_at > evd_stamp_ms(report->request.stamp)) break;
         const struct evd_cut_study study = studies.items[studies.count++] = read_study(walk, stored);
-        if (walk->flow.tally != NULL) evd_flow_walk_add_study(&walk->flow, stored, study.screened);
+        if (walk->flow.tally != NULL)
+            evd_flow_walk_add_study(&walk->flow, stored, study.screened,
+                                    study.flow.key == EVD_FLOW_NONE ? NULL : &study.flow);
         walk->listed_count += study.labelled.rank == EVD_LABEL_IN_FORM ||
                               (has_any(report, EVD_REPORT_LISTS) &&
                                (study.flow.key == EVD_FLOW_INCLUDED || study.flow.key == EVD_FLOW_EXCLUDED));
@@ -160,7 +162,7 @@ static void read_citations(struct walk *walk) {
     for (struct evd_records batch; evd_copy_walk_next(citations, &batch);) {
         for (size_t i = 0; walk->flow.tally != NULL && i < batch.count; i++)
             evd_flow_walk_add_citation(&walk->flow, batch.items[i]);
-        if (checks != NULL) evd_report_checks_add_citations(walk->call, checks, batch);
+        if (checks != NULL) evd_report_checks_add_citations(walk->call, checks, citations, batch);
     }
 }
 

@@ -57,6 +57,7 @@ struct evd_summarisers evd_report_summarisers(const struct evd_report *report, c
         &all, (struct evd_summariser){.make = make_finals,
                                       .append = append_finals,
                                       .self = &analyses->finals,
+                                      .appended = &analyses->finals_digest,
                                       .context = evd_made_id("finalResults", evd_uuid_nil(), evd_uuid_nil(), 0)});
     return all;
 }
@@ -155,7 +156,11 @@ void evd_study_summaries_make(struct evd_call *call, const struct evd_summariser
 
 void evd_study_summaries_append(const struct evd_summarisers *all, const struct evd_result_study *study,
                                 const struct evd_study_summaries *summaries) {
-    for (size_t i = 0; i < all->count; i++)
-        if (summaries->items[i] != NULL)
-            all->items[i].append(all->items[i].self, &all->form->results, study, summaries->items[i]);
+    for (size_t i = 0; i < all->count; i++) {
+        const struct evd_summariser *each = &all->items[i];
+        if (summaries->items[i] == NULL) continue;
+        each->append(each->self, &all->form->results, study, summaries->items[i]);
+        if (each->appended != NULL && !evd_uuid_is_nil(summaries->key))
+            *each->appended = evd_made_id("appended", *each->appended, summaries->key, 0);
+    }
 }

@@ -24,6 +24,7 @@ struct evd_summariser {
     void *self;
     evd_uuid context;         /* a digest of the consumer's name, and of what `make` reads of `self` */
     struct evd_arena *holder; /* lasts as long as `append` borrows the summary; NULL: it copies what it keeps */
+    evd_uuid *appended;       /* becomes a digest of the keys of all cached summaries that are appended; may be NULL */
     const bool *is_partial; /* while this is true, `make` leaves something out, which must not be cached; may be NULL */
 };
 

@@ -17,6 +17,9 @@ void evd_other_forms_add(struct evd_checks *checks, const struct evd_analysed *a
 /** Copies what evd_other_forms_add has remembered of one study in other checks. That may be NULL. */
 void evd_other_forms_append(struct evd_checks *checks, const struct evd_other_form_study *study);
 
+/** Of all that was remembered. */
+evd_uuid evd_other_forms_digest(const struct evd_checks *checks);
+
 /** After all forms: a finding for each such study that the plan's analysis number `at` neither pools nor excludes. */
 void evd_other_forms_check(struct evd_checks *checks, size_t at, struct evd_text name,
                            const struct evd_analysis_result *result);
