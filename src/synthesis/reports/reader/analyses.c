@@ -13,14 +13,15 @@ static bool proposes(const struct evd_report *report) {
 struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_report *report) {
     struct evd_report_analyses *analyses = report->analyses = EVD_NEW(report->totals, struct evd_report_analyses);
     const int64_t units_ms = report->request.glossary != NULL ? evd_stamp_ms(report->request.stamp) : INT64_MAX;
+    struct evd_arena *arena = evd_call_arena(call); /* a comparison keeps the data while it reads another report */
     struct evd_doubtful_names doubts;
     const struct evd_analysis_plan *plan =
-        evd_plan_labelled(report->stored_plan, report->glossary, units_ms, &doubts, evd_call_arena(call));
+        evd_plan_labelled(report->stored_plan, report->glossary, units_ms, &doubts, arena);
     *analyses = (struct evd_report_analyses){
         .plan = plan, .items = plan->analyses.items, .count = plan->analyses.count, .data.arena = report->totals};
     analyses->data.glossary = report->glossary;
     analyses->data.doubts = doubts;
-    analyses->data.memo = evd_result_cache_memo(call, report->totals);
+    analyses->data.memo = evd_result_cache_memo(call, arena);
     analyses->data.moved = evd_moved_exclusions_read(call, plan, report->request.stamp);
     analyses->finals = (struct evd_final_results){.arena = report->totals};
     struct evd_protocol protocol;
@@ -30,11 +31,10 @@ struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_re
     analyses->data.scope = (struct evd_review_scope){
         .kind = protocol.statements->kind.value,
         .subjects = protocol.statements->subjects.value,
-        .subjects_name =
-            evd_name_as_noun(evd_meta_name(protocol.statements->subjects_name, "", report->totals), report->totals)};
+        .subjects_name = evd_name_as_noun(evd_meta_name(protocol.statements->subjects_name, "", arena), arena)};
     if (protocol.statements->kind.value == EVD_REVIEW_OF_SINGLE_GROUPS)
         analyses->data.scope.proportion_name =
-            evd_name_as_noun(evd_meta_name(protocol.statements->proportion_name, "", report->totals), report->totals);
+            evd_name_as_noun(evd_meta_name(protocol.statements->proportion_name, "", arena), arena);
     if ((report->request.parts & EVD_REPORT_ONE_ANALYSIS) != 0) {
         analyses->items = evd_analysis_find(plan, call->ids.analysis);
         analyses->count = 1;
