@@ -14,8 +14,9 @@ import { NameInput } from './name-input';
 import { folded, measuring, type Outcome } from './outcome';
 import { OutcomeTable } from './outcome-table';
 
-/** More than a screen shows. */
-const TABLES_AT_ONCE = 4;
+/** A form with more tables starts with those that fill a screen. */
+const MOST_TABLES_AT_ONCE = 6;
+const FIRST_TABLES = 2;
 
 export function Outcomes({ node, editor }: NodeProps) {
   const { form, readOnly } = editor;
@@ -31,8 +32,9 @@ export function Outcomes({ node, editor }: NodeProps) {
   const hasTable = ({ listed, instances }: Outcome) =>
     isShown(listed) && !(only && form.tree.isUnderRemovedOutcome(instances[0]!));
   const tables = outcomes.filter(hasTable);
+  const far = tables.length > MOST_TABLES_AT_ONCE ? tables.slice(FIRST_TABLES) : [];
   // An outcome that is added later is drawn at once.
-  const [farKeys] = useState(() => new Set(tables.slice(TABLES_AT_ONCE).map(({ key }) => key)));
+  const [farKeys] = useState(() => new Set(far.map(({ key }) => key)));
   // A refusal puts the focus on the first marked answer.
   const isWhole = useNeedsWholePage() || form.isDrawnWhole || readOnly || Boolean(editor.refusal);
   const add = (name: string) => form.apply(addOutcome(form.tree, node, name));
