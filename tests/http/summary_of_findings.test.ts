@@ -12,7 +12,6 @@ import { analyseAll, deaths, gradedReview, judgement, seen, stateKind, summaryOf
 import { ctl, dataOf } from './support/integrity.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { add, choice, QUESTIONS, reviewOf } from './support/outcome-form.js';
-import type { Tree } from './support/results.js';
 import { estimated, trial } from './support/pooling.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -38,32 +37,6 @@ async function tabled(review: Review, definition?: object) {
     confirm: (by: Caller, row: Row) => by.post(`${path}/confirm`, seen(row)),
   };
 }
-
-const recordsRead = async () =>
-  Number(/^evidenced_store_records_read_total (.+)$/m.exec(await (await fetch(`${daemon.admin}/metrics`)).text())![1]);
-
-test('a rating skips the answers of other outcomes, unless they do not give the result that it names', async () => {
-  const many = (events: number) => () => {
-    const tree = deaths(events, 30)() as unknown as { outcome: { instances: object[] } };
-    const [death] = tree.outcome.instances;
-    const others = Array.from({ length: 40 }, (_, at) => ({ ...death, outcome: `Harm ${at}` }));
-    return { ...tree, outcome: { instances: [...others, death] } } as Tree;
-  };
-  const review = await stateKind(await reviewOf(daemon, [20, 22, 24].map(many)));
-  await analyse(review);
-  const { row, rate } = await tabled(review);
-  const shown = await row();
-
-  const start = await recordsRead();
-  const stale = await refusal(rate({ ...shown, result: { ...shown.result!, id: review.project } }));
-  const middle = await recordsRead();
-  await body(rate(shown));
-  const [refusing, rating] = [middle - start, (await recordsRead()) - middle];
-
-  assert.equal(stale, 'StaleBase result');
-  assert.equal((await row()).state, 'current');
-  assert.ok(rating < 0.7 * (refusing - rating), `${rating} of ${refusing}`); // a refusal reads both ways
-});
 
 const texts = ({ cells }: Row) =>
   cells.map(({ lines, marks }) => lines.join(' ') + marks.map((mark) => `^${mark}`).join(''));

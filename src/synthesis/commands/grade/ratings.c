@@ -56,7 +56,7 @@ static void read_result(struct evd_call *call, struct rating request) {
     if (call->parts.committed > 0)
         state->result = call->parts.state;
     else if (refuse_request(call).code == EVD_OK)
-        state->pooled = evd_grade_result_read(call, state->stored.table, state->row, state->result_id, &state->result);
+        state->pooled = evd_grade_result_read(call, state->stored.table, state->row, &state->result);
 }
 
 static bool is_second_opinion(const struct rating *state) {

@@ -14,7 +14,6 @@ struct evd_report_analyses {
     struct evd_review_data data;                      /* grows as the forms are visited */
     struct evd_final_results finals;                  /* likewise, with EVD_REPORT_FINAL_RESULTS */
     evd_uuid finals_digest;                           /* of the summaries that they were taken from */
-    bool skips_other_outcomes;                        /* of the only analysis, and uncached: see outcome_pins.h */
     /* See data_key.h. */
     const struct evd_data_digests *digests;
     evd_uuid definitions;

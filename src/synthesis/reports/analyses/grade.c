@@ -81,20 +81,8 @@ const int64_t *evd_grade_included_read(struct evd_call *call) {
     return read_included(call, (struct evd_flow_time){.studies = UINT64_MAX, .searches = UINT64_MAX});
 }
 
-/* Before the forms are visited. */
-static void restrict_to(struct evd_report_analyses *analyses, evd_uuid id) {
-    const struct evd_analysis *analysis = evd_analysis_find(analyses->plan, id);
-    if (analysis == NULL) return;
-    analyses->items = analysis;
-    analyses->count = 1;
-    analyses->skips_other_outcomes = true;
-    analyses->data.outcomes = (struct evd_uuid_map){0};
-    evd_review_data_restrict(&analyses->data, analyses->plan, analysis, 1);
-}
-
-static struct evd_outcome pool_row(struct evd_call *call, const struct evd_grade_table *table,
-                                   const struct evd_grade_row *row, bool skips_other_outcomes,
-                                   struct evd_grade_result **ret_result) {
+struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd_grade_table *table,
+                                         const struct evd_grade_row *row, struct evd_grade_result **ret_result) {
     struct evd_grade_sources sources = {0};
     const bool is_outside = !evd_uuid_is_nil(row->outside);
     if (is_outside || !evd_uuid_is_nil(row->analysis)) {
@@ -106,7 +94,6 @@ static struct evd_outcome pool_row(struct evd_call *call, const struct evd_grade
         struct evd_report *report = NULL;
         call->attempt_arena.cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
         struct evd_outcome outcome = evd_report_read(call, request, &report);
-        if (outcome.code == EVD_OK && skips_other_outcomes) restrict_to(report->analyses, row->analysis);
         if (outcome.code == EVD_OK) outcome = evd_report_visit_needed(call, report);
         if (outcome.code == EVD_OK) sources = sources_of(report);
         if (outcome.code == EVD_OK && is_outside) outcome = evd_report_outside_results(report, &sources.syntheses);
@@ -114,21 +101,6 @@ static struct evd_outcome pool_row(struct evd_call *call, const struct evd_grade
     }
     *ret_result = evd_grade_result_of(sources, table, row, evd_call_arena(call));
     return evd_ok();
-}
-
-struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd_grade_table *table,
-                                         const struct evd_grade_row *row, evd_uuid expected,
-                                         struct evd_grade_result **ret_result) {
-    if (evd_uuid_is_nil(row->outside) && !evd_uuid_is_nil(row->analysis)) {
-        struct evd_grade_result *result = NULL;
-        const struct evd_outcome outcome = pool_row(call, table, row, true, &result);
-        if (outcome.code != EVD_OK) return outcome;
-        if (result != NULL && evd_uuid_equal(result->id, expected)) {
-            *ret_result = result;
-            return outcome;
-        }
-    }
-    return pool_row(call, table, row, false, ret_result);
 }
 
 /* The source of the route. */

@@ -9,8 +9,6 @@
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/revisions.h"
 #include "export/answers/export.h"
-#include "synthesis/reports/analyses/analyses.h"
-#include "synthesis/reports/reader/outcome_pins.h"
 #include "synthesis/reports/reader/parts.h"
 #include "synthesis/reports/versions/retractions.h"
 
@@ -27,7 +25,6 @@ struct reading {
     const struct evd_report_form *form;
     struct evd_gold_cut cut;
     bool skips_tables, reads_all_answers;
-    const struct evd_review_data *only_outcomes_of; /* NULL: all answers of a gold are read */
     struct evd_result_study *studies;
     /* By study. */
     struct evd_answers *answers;
@@ -105,21 +102,16 @@ static const struct evd_annotation_revision *mapped(const struct reading *readin
     return copy;
 }
 
-static bool are_intact(const struct evd_answers *answers) {
-    for (size_t i = 0; i < answers->pins.count; i++)
-        if (!evd_export_is_intact(answers->revisions[i], &answers->pins.items[i])) return false;
-    return true;
-}
-
 static bool arrange(const struct reading *reading, const struct evd_answers *answers, struct evd_result_study *study) {
     const struct evd_dataset *dataset = &reading->form->results.dataset;
     struct evd_arena *arena = evd_call_arena(reading->call);
     struct evd_dataset_session *session = EVD_NEW(arena, struct evd_dataset_session);
     const struct evd_annotation_revision **revisions =
         EVD_NEW_ARRAY(arena, const struct evd_annotation_revision *, answers->pins.count);
-    if (!are_intact(answers)) return false;
-    for (size_t i = 0; i < answers->pins.count; i++)
+    for (size_t i = 0; i < answers->pins.count; i++) {
+        if (!evd_export_is_intact(answers->revisions[i], &answers->pins.items[i])) return false;
         revisions[i] = mapped(reading, study->gold, answers->revisions[i]);
+    }
     size_t count = answers->pins.count;
     if (study->gold->form_version > 1) count = evd_answers_drop_replaced(dataset, revisions, count, arena);
     if (!evd_dataset_arrange(dataset, revisions, count, arena, session)) return false;
@@ -186,51 +178,6 @@ static bool lacks_answers(const struct reading *reading, size_t at) {
     return reading->needs_answers[at] && reading->answers[at].revisions == NULL;
 }
 
-/* `answers` has some of the pins in `all`, which are those of its map. */
-static void want_revisions(struct evd_call *call, struct evd_revision_reads *reads, struct evd_pins all,
-                           struct evd_answers *answers) {
-    answers->revisions =
-        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_annotation_revision *, answers->pins.count);
-    for (size_t at = 0; at < answers->pins.count; at++) {
-        const struct evd_pin *pin = &answers->pins.items[at];
-        if (answers->pins.items != all.items) pin = evd_pins_find(all, pin->context);
-        evd_revision_want_pinned(call, reads, answers->map, pin, &answers->revisions[at]);
-    }
-}
-
-/* Sets chosen[i] to the pins of study read[i] that the wanted outcomes need. False if its answers are damaged. */
-static bool choose_pins(const struct reading *reading, const size_t *read, size_t count, struct evd_pins *chosen) {
-    struct evd_call *call = reading->call;
-    struct evd_arena *arena = evd_call_arena(call);
-    struct evd_revision_reads reads = {0};
-    struct evd_pin_choice *choices = EVD_NEW_ARRAY(arena, struct evd_pin_choice, count);
-    struct evd_answers *namings = EVD_NEW_ARRAY(arena, struct evd_answers, count);
-    for (size_t i = 0; i < count; i++) {
-        const struct evd_answers *all = &reading->answers[read[i]];
-        choices[i] =
-            (struct evd_pin_choice){.dataset = &reading->form->results.dataset,
-                                    .all = all->pins,
-                                    .names = {.map = all->map, .pins = evd_instance_pins(all->map, all->pins, arena)},
-                                    .arena = arena};
-        want_revisions(call, &reads, all->pins, &choices[i].names);
-    }
-    evd_revisions_fetch(call, &reads);
-    for (size_t i = 0; i < count; i++) {
-        if (!are_intact(&choices[i].names)) return false;
-        namings[i] = (struct evd_answers){.map = choices[i].names.map, .pins = evd_outcome_naming_pins(&choices[i])};
-        want_revisions(call, &reads, choices[i].all, &namings[i]);
-    }
-    evd_revisions_fetch(call, &reads);
-    for (size_t i = 0; i < count; i++) {
-        struct evd_result_study *study = &reading->studies[read[i]];
-        if (!study->gold->has_instances) continue;
-        if (!arrange(reading, &namings[i], study)) return false;
-        identify(reading, read[i]);
-        chosen[i] = evd_outcome_pins(&choices[i], &study->elements, reading->only_outcomes_of);
-    }
-    return true;
-}
-
 /* Reads and arranges those that are needed, unless it has already. False if they are damaged. */
 static bool read_answers(struct reading *reading) {
     struct evd_call *call = reading->call;
@@ -250,16 +197,12 @@ static bool read_answers(struct reading *reading) {
         read[count++] = i;
     }
     const size_t held_bytes = arena->held_bytes;
-    struct evd_pins *chosen = EVD_NEW_ARRAY(arena, struct evd_pins, count);
-    for (size_t i = 0; i < count; i++)
-        chosen[i] = reading->answers[read[i]].pins;
-    if (reading->only_outcomes_of != NULL && !choose_pins(reading, read, count, chosen)) return false;
     for (size_t i = 0; i < count; i++) {
         struct evd_answers *each = &reading->answers[read[i]];
-        const struct evd_pins all = each->pins;
-        each->pins = chosen[i];
-        want_revisions(call, &reads, all, each);
-        reading->read_count += (int64_t)all.count;
+        each->revisions = EVD_NEW_ARRAY(arena, const struct evd_annotation_revision *, each->pins.count);
+        for (size_t at = 0; at < each->pins.count; at++)
+            evd_revision_want_pinned(call, &reads, each->map, &each->pins.items[at], &each->revisions[at]);
+        reading->read_count += (int64_t)each->pins.count;
     }
     evd_revisions_fetch(call, &reads);
     size_t read_bytes = arena->held_bytes - held_bytes;
@@ -293,12 +236,6 @@ static void apply_standing(const struct reading *reading, size_t at, const struc
         evd_dispute_summary_find(reading->call, reading->summarisers, study, &reading->summaries[at]);
 }
 
-/* NULL unless all were read. */
-static const struct evd_annotation_revision *const *all_revisions(const struct reading *reading, size_t at) {
-    const struct evd_answers *answers = &reading->answers[at];
-    return (int64_t)answers->pins.count == reading->studies[at].gold->pin_count ? answers->revisions : NULL;
-}
-
 static void read_standings(const struct reading *reading) {
     struct evd_gold_subject *subjects =
         EVD_NEW_ARRAY(evd_call_arena(reading->call), struct evd_gold_subject, reading->count);
@@ -307,7 +244,7 @@ static void read_standings(const struct reading *reading) {
         if (reading->studies[i].gold != NULL)
             subjects[count++] = (struct evd_gold_subject){.study = reading->studies[i].study,
                                                           .snapshot = reading->studies[i].gold,
-                                                          .revisions = all_revisions(reading, i)};
+                                                          .revisions = reading->answers[i].revisions};
     if (count == 0) return;
     const struct evd_gold_standing *standing = evd_gold_standings_read(reading->call, reading->cut, subjects, count);
     for (size_t i = 0; i < reading->count; i++)
@@ -318,15 +255,6 @@ static int64_t answers_that_fit(const struct reading *reading) {
     if (reading->read_count == 0 && reading->answer_count > 0) return MOST_ANSWERS;
     int64_t fitting = reading->read_count * BATCH_BYTES / (int64_t)(reading->read_bytes + 1);
     return fitting < FEWEST_ANSWERS ? FEWEST_ANSWERS : fitting > MOST_ANSWERS ? MOST_ANSWERS : fitting;
-}
-
-static const struct evd_review_data *only_outcomes_of(const struct evd_call *call, const struct evd_report *report,
-                                                      const struct evd_report_form *form) {
-    const struct evd_report_analyses *analyses = report->analyses;
-    if (analyses == NULL || !analyses->skips_other_outcomes) return NULL;
-    assert(analyses->count == 1 && !evd_result_cache_serves(call)); /* the summaries must not be shared */
-    const bool is_pooled = evd_uuid_equal(analyses->items->definition->form, form->results.id);
-    return is_pooled && evd_dataset_has_outcome_instances(&form->results.dataset) ? &analyses->data : NULL;
 }
 
 /* only_disputed   read the answers of no other study */
@@ -346,7 +274,6 @@ static struct evd_gold_batch read_batch(struct evd_call *call, const struct evd_
         .skips_tables = (report->request.parts & EVD_REPORT_NO_TABLES) != 0,
         .reads_all_answers =
             !only_disputed && (summarisers->needs_answers || summarisers->count == 0 || !evd_result_cache_serves(call)),
-        .only_outcomes_of = only_outcomes_of(call, report, summarisers->form),
         .studies = EVD_NEW_ARRAY(arena, struct evd_result_study, call->page.limit),
         .answers = EVD_NEW_ARRAY(arena, struct evd_answers, call->page.limit),
         .namings = EVD_NEW_ARRAY(arena, struct evd_study_naming, call->page.limit),

@@ -7,13 +7,9 @@
 /**
  * Pools the row on the call's snapshot, as a long read unless it is a narrative. The result is in the attempt's arena,
  * and NULL if the row has none. SizeLimitExceeded; StoreCorrupt.
- *
- * expected   the id of the result that the caller saw. If the answers of the row's outcome give that one, no others
- *            are read. Any other result comes from all answers, as in the summary of findings.
  */
 struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd_grade_table *table,
-                                         const struct evd_grade_row *row, evd_uuid expected,
-                                         struct evd_grade_result **ret_result);
+                                         const struct evd_grade_row *row, struct evd_grade_result **ret_result);
 
 /**
  * How many studies a row may claim now, from the PRISMA flow, in a long read. In the attempt's arena. NULL if the
