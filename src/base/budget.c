@@ -54,9 +54,13 @@ void evd_budget_assign(struct evd_budget_account *account, size_t person_hash) {
     charge_person(account, 0);
 }
 
+/* The two may have been read at different moments. */
+static size_t less(size_t whole_bytes, size_t part_bytes) {
+    return whole_bytes > part_bytes ? whole_bytes - part_bytes : 0;
+}
+
 size_t evd_budget_work_bytes(const struct evd_budget *budget) {
-    const size_t held_bytes = budget->held_bytes, cached_bytes = budget->cache.held_bytes;
-    return held_bytes > cached_bytes ? held_bytes - cached_bytes : 0; /* they may have changed between the reads */
+    return less(budget->held_bytes, budget->cache.held_bytes);
 }
 
 bool evd_budget_is_ample(const struct evd_budget_account *account) {
@@ -66,8 +70,7 @@ bool evd_budget_is_ample(const struct evd_budget_account *account) {
 /* Evicts only if that can make room. */
 static bool evict_for(const struct evd_budget_account *account, size_t own_bytes) {
     const struct evd_budget *budget = account->budget;
-    const size_t work_bytes = evd_budget_work_bytes(budget);
-    const size_t other_bytes = work_bytes > account->held_bytes ? work_bytes - account->held_bytes : 0;
+    const size_t other_bytes = less(budget->held_bytes, account->held_bytes + budget->cache.evictable_bytes);
     return budget->cache.evict != NULL && fits(account, own_bytes, other_bytes) &&
            budget->cache.evict(budget->cache.self);
 }

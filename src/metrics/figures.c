@@ -226,7 +226,7 @@ static double read_budget(const struct evd_runtime *runtime, enum source source)
     const struct evd_budget *budget = runtime == NULL ? NULL : evd_runtime_budget(runtime);
     if (budget == NULL) return 0;
     if (source == SOURCE_BUDGET_REFUSALS) return (double)budget->refusals;
-    return (double)(source == SOURCE_BUDGET ? budget->limit_bytes : budget->held_bytes);
+    return (double)(source == SOURCE_BUDGET ? budget->limit_bytes : evd_budget_work_bytes(budget));
 }
 
 static double read_server(const struct evd_http_server *server, enum source source) {

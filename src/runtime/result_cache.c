@@ -51,12 +51,20 @@ static size_t charged_bytes_of(size_t size_bytes) {
     return size_bytes > EVD_LIMIT_RESULT_CACHE_BYTES ? size_bytes - EVD_LIMIT_RESULT_CACHE_BYTES : 0;
 }
 
+static void tell_budget(const struct evd_result_cache *cache) {
+    struct evd_budget *budget = cache->account.budget;
+    if (budget == NULL) return;
+    const size_t held_bytes = charged_bytes_of(cache->size_bytes);
+    budget->cache.held_bytes = held_bytes;
+    budget->cache.evictable_bytes = held_bytes < cache->unused_bytes ? held_bytes : cache->unused_bytes;
+}
+
 static void resize(struct evd_result_cache *cache, size_t size_bytes) {
     const size_t before = charged_bytes_of(cache->size_bytes), after = charged_bytes_of(size_bytes);
     if (after > before) evd_budget_overdraw(&cache->account, after - before);
     if (after < before) evd_budget_release(&cache->account, before - after);
-    if (cache->account.budget != NULL) cache->account.budget->cache.held_bytes = after;
     cache->size_bytes = size_bytes;
+    tell_budget(cache);
 }
 
 static void entry_free(struct evd_cached_part *entry) {
@@ -69,11 +77,13 @@ static void entry_free(struct evd_cached_part *entry) {
 static void list_unused(struct evd_cached_part *entry) {
     TAILQ_INSERT_TAIL(&entry->cache->unused, entry, in_unused);
     entry->cache->unused_bytes += entry->counted_bytes;
+    tell_budget(entry->cache);
 }
 
 static void unlist_unused(struct evd_cached_part *entry) {
     TAILQ_REMOVE(&entry->cache->unused, entry, in_unused);
     entry->cache->unused_bytes -= entry->counted_bytes;
+    tell_budget(entry->cache);
 }
 
 static void drop(struct evd_cached_part *entry) {

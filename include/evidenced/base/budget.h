@@ -11,7 +11,7 @@
  * A person who holds 1/4 can start no more large work. One who holds 1/8 in small amounts can start no more small
  * work either, unless it is urgent. That leaves room for other people's.
  *
- * A cache may fill what is free. It gives way to all work, so it causes no refusal.
+ * A cache may fill what is free. What no request is using of it gives way to all work.
  *
  * The budget is thread-safe. An account belongs to one thread at a time. Nothing here waits.
  */
@@ -34,7 +34,8 @@ struct evd_budget_person {
 };
 
 struct evd_budget_cache {
-    _Atomic size_t held_bytes; /* its part of the budget's */
+    _Atomic size_t held_bytes;      /* its part of the budget's */
+    _Atomic size_t evictable_bytes; /* of that */
     /** Frees something. False if it cannot. NULL without a cache; set it before other threads use the budget. */
     bool (*evict)(void *self);
     void *self;

@@ -127,13 +127,16 @@ START_TEST(work_evicts_only_what_it_needs_and_is_not_refused) {
 }
 END_TEST
 
-START_TEST(work_evicts_no_part_that_is_in_use) {
+START_TEST(work_evicts_nothing_if_the_parts_in_use_leave_too_little) {
     struct evd_budget_account other = {.budget = &budget};
     begin();
     fill();
-    ck_assert(!evd_budget_take(&other, BUDGET_BYTES / 8 * 5));
+    evd_arena_done(&holder);
+    for (uint64_t number = 1; number < FITTING_PARTS; number++)
+        ck_assert_ptr_nonnull(borrow(number));
+    ck_assert(!evd_budget_take(&other, BUDGET_BYTES / 4 * 3));
     ck_assert_int_eq(other.refusal, EVD_BUDGET_BUSY);
-    ck_assert_int_eq(*borrow(0), 'a');
+    ck_assert_ptr_nonnull(borrow(0));
     end();
 }
 END_TEST
@@ -183,5 +186,5 @@ END_TEST
 EVD_TEST_MAIN("runtime: the result cache", the_least_recently_used_part_makes_room,
               a_part_without_room_stays_with_its_request, a_replaced_part_lasts_and_counts_until_its_holder_ends,
               the_budget_pays_for_what_is_not_set_aside, work_evicts_only_what_it_needs_and_is_not_refused,
-              work_evicts_no_part_that_is_in_use, a_small_part_holds_little_more_than_its_content,
+              work_evicts_nothing_if_the_parts_in_use_leave_too_little, a_small_part_holds_little_more_than_its_content,
               a_part_that_was_used_lately_is_freed_when_it_expires, parts_serve_neither_another_project_nor_a_command)
