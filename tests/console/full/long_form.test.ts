@@ -3,16 +3,18 @@ import assert from 'node:assert/strict';
 import { audit, click, question, sees } from '../browser.js';
 import { press } from '../keyboard.js';
 import { setUpStories, story } from '../stories.js';
-import { cell, listing, nameArms, trial } from '../tables.js';
+import { cell, listing, nameArms, paste, submit, trial } from '../tables.js';
 
 setUpStories();
 
 const OUTCOMES = Array.from({ length: 10 }, (_, at) => `Score ${at}`);
+const QUESTIONS = listing(
+  Object.fromEntries(OUTCOMES.map((name) => [name, { type: 'meanSd' as const, times: ['6 weeks'] }])),
+);
 const LAST_MEAN = 'Score 9, 6 weeks, Drug: Mean';
 
 story('a far table is drawn when it is scrolled to, jumped to, searched or refused', async () => {
-  const outcome = { type: 'meanSd' as const, times: ['6 weeks'] };
-  const { ada, show } = await trial(listing(Object.fromEntries(OUTCOMES.map((name) => [name, outcome]))));
+  const { ada, show } = await trial(QUESTIONS);
   const page = await show(ada, 'extract');
   const last = cell(page, LAST_MEAN);
   const farName = page.locator('.outcome.far', { hasText: 'Score 9' });
@@ -45,4 +47,28 @@ story('a far table is drawn when it is scrolled to, jumped to, searched or refus
   await reopen();
   await click(page, 'Save');
   await question(page, LAST_MEAN).locator('input:focus').waitFor();
+});
+
+story('a finding about a far table shows that table', async () => {
+  const { ada, ben, show } = await trial(QUESTIONS);
+  for (const person of [ada, ben]) {
+    const page = await show(person, 'extract');
+    await page.getByRole('radio', { name: 'Parallel groups' }).check();
+    await nameArms(page, 'Drug', 'Placebo');
+    for (const name of OUTCOMES) {
+      await page.getByRole('checkbox', { name }).check();
+      await paste(cell(page, `${name}, 6 weeks, Drug: Mean`), '1\t2\t30\n3\t2\t30');
+    }
+    await submit(page, 'Complete');
+  }
+  const page = await show(ada, 'reconcile');
+  await page.locator('.outcome.far', { hasText: 'Score 9' }).waitFor();
+  const findings = [{ id: 'far', key: 'far', outcome: 'Score 9', detail: 'Check the SD.' }];
+  await page.route('**/checks', (route) => route.fulfill({ json: { findings } }));
+  await page.goto(`${page.url().split('?')[0]}?finding=far`);
+  await sees(page, 'Check the SD.');
+  await page.waitForFunction(() => {
+    const top = document.querySelector('table[aria-label="Score 9"]')?.getBoundingClientRect().top ?? -1;
+    return top >= 0 && top < innerHeight;
+  });
 });

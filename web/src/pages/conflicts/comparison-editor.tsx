@@ -265,7 +265,7 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
       </Pane>
       <FormToolbar>
         {!showsChecks && <LatestMessage study={opened.ids.study} stage={stage} />}
-        {finding && <FindingNote id={finding} />}
+        {finding && <FindingNote id={finding} form={form} />}
         {reasons.dialog}
         {!action.busy && <CellTools form={form} />}
         {!action.busy && <TableReader form={form} />}
