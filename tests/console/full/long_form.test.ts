@@ -59,6 +59,10 @@ story('a finding about a far table shows that table', async () => {
       await page.getByRole('checkbox', { name }).check();
       await paste(cell(page, `${name}, 6 weeks, Drug: Mean`), '1\t2\t30\n3\t2\t30');
     }
+    const outline = question(page, 'Outline');
+    await outline.getByRole('button', { name: /^Outline/ }).press('Enter');
+    await press(outline, /^Score 9(?!.*bias)/);
+    await question(page, LAST_MEAN).locator('input:focus').waitFor(); // and not the table's Remove button
     await submit(page, 'Complete');
   }
   const page = await show(ada, 'reconcile');

@@ -9,9 +9,10 @@ const elementAt = (key: string) =>
 
 const numbersIn = (row: Element) => [...row.querySelectorAll<HTMLInputElement>('.number input')];
 
-function firstEmptyRow(table: Element): HTMLElement | undefined {
+/** In its first empty row, or else the first of all. The table's own first control is its Remove button. */
+function firstNumber(table: Element): HTMLElement | undefined {
   const numbers = [...table.querySelectorAll('tbody tr')].map(numbersIn);
-  return numbers.find((boxes) => boxes.length > 0 && boxes.every(({ value }) => !value))?.[0];
+  return (numbers.find((boxes) => boxes.length > 0 && boxes.every(({ value }) => !value)) ?? numbers.flat())[0];
 }
 
 function showAppraisal(question: Element, outcome: string, firstOpen?: string): void {
@@ -31,7 +32,7 @@ export function jumpTo({ key, outcome, firstOpen, isAppraisal }: OutlineEntry): 
   if (!question) return;
   if (isAppraisal) return showAppraisal(question, outcome!, firstOpen);
   const table = outcome && question.querySelector<HTMLElement>(`.outcome[aria-label="${CSS.escape(outcome)}"]`);
-  const target = (firstOpen && elementAt(firstOpen)) || (table && firstEmptyRow(table)) || table || question;
+  const target = (firstOpen && elementAt(firstOpen)) || (table && firstNumber(table)) || table || question;
   const { previousElementSibling: before } = question.closest('.domain') ?? question;
   const heading = before?.matches('.section') && before;
   (table || heading || question).scrollIntoView({ block: 'start' });
