@@ -138,6 +138,24 @@ test('each comparison has its own last time', async () => {
   assert.deepEqual(await comparators(...at(7, control, low, high), ...at(28, control, high)), [[47, 68]]);
 });
 
+test('a study that lacks a comparison has no eligible result in its analysis', async () => {
+  const twice = (rows: Row[]) => [7, 28].flatMap((day) => rows.map((row) => ({ ...row, TimeInMinute: day })));
+  const healthy = { ...LUND, ...cohort(['(Sham)'], ['Low']), ...measured(5, 1, 6) };
+  const withoutHealthy = twice(twoDoses(paper('Berg', 2)));
+  const withoutSham = twice(twoDoses(paper('Holm', 3)).slice(1));
+  const file = syrfFile([...twoDoses(LUND), healthy, ...withoutHealthy, ...withoutSham]);
+  const { review, results } = await importFile(daemon, file, { times: 'last' });
+  const lacking = (await results()).map(({ studies }) => studies.filter(({ reason }) => reason === 'otherComparison'));
+  assert.deepEqual(
+    lacking.map(({ length }) => length),
+    [0, 1, 2],
+  );
+  assert.deepEqual(textOf(await manuscriptOf(review), 'analysis-').match(/(Eligible|Further) results from [^(]*/g), [
+    'Further results from 2 studies in this analysis were not pooled ',
+    'Further results from 1 study in this analysis were not pooled ',
+  ]);
+});
+
 test('a control with a co-treatment that the treated cohort lacks is asked about', async () => {
   const file = syrfFile([
     { ...LUND, ...cohort(['Stroke'], ['(Saline)', '(Cocaine)']), ...measured(40, 3, 12) },

@@ -51,12 +51,16 @@ static bool is_compared(const struct evd_analysis_rules *rules, evd_uuid study, 
            (result->comparator == NULL || evd_arm_side(rules, study, result->comparator) != EVD_SIDE_NEITHER);
 }
 
+static bool has_other_arm(const struct evd_analysis_rules *rules, const struct evd_study_data *study) {
+    for (size_t i = 0; i < study->arm_count; i++)
+        if (evd_arm_side(rules, study->id, &study->arms[i]) >= EVD_SIDE_NEITHER) return true;
+    return false;
+}
+
 /* A study that has no other arm cannot make another comparison. It lacks a side of this one. */
 static struct evd_result_verdict verdict_without_pair(const struct evd_placements *placed,
                                                       struct evd_result_verdict other_arms) {
-    const struct evd_study_data *study = placed->study;
-    for (size_t i = 0; i < study->arm_count; i++)
-        if (evd_arm_side(placed->rules, study->id, &study->arms[i]) >= EVD_SIDE_NEITHER) return other_arms;
+    if (has_other_arm(placed->rules, placed->study)) return other_arms;
     return verdict_of_obstacle((struct evd_obstacle){.reason = EVD_UNPOOLED_ONE_SIDE}, placed->rules->arena);
 }
 
@@ -121,13 +125,22 @@ static const struct evd_result_verdict *keep(struct accounting *accounting, stru
     return kept;
 }
 
+/* A study that makes only other comparisons is not eligible, even if it shares an arm, such as a sham, with this one.
+ */
+static bool is_eligible(const struct evd_analysis_rules *rules, const struct evd_study_data *study,
+                        const struct evd_analysis_study *view) {
+    if (evd_text_equal(view->reason, evd_unpooled_code(EVD_UNPOOLED_OTHER_COMPARISON)))
+        return !has_other_arm(rules, study);
+    return !evd_text_equal(view->reason, evd_unpooled_code(EVD_UNPOOLED_EXCLUDED));
+}
+
 static void explain_study(struct accounting *accounting, const struct evd_study_data *study,
                           const struct evd_analysis_study *view) {
     const struct evd_analysis_rules *rules = &accounting->rules;
     struct evd_final_study *final = evd_uuid_map_get(&accounting->studies, study->id);
     const struct evd_candidate **candidates = NULL;
     struct evd_placements placed = {0};
-    const bool is_excluded = evd_text_equal(view->reason, evd_unpooled_code(EVD_UNPOOLED_EXCLUDED));
+    const bool may_be_missed = is_eligible(rules, study, view);
     for (size_t i = 0; final != NULL && i < study->result_count; i++) {
         const struct evd_study_result *result = &study->results[i];
         assert(result->order < final->result_count);
@@ -138,7 +151,7 @@ static void explain_study(struct accounting *accounting, const struct evd_study_
             placed = evd_placements_of(rules, study);
         }
         const struct evd_result_verdict found = verdict_of(&placed, view, result, candidates[i]);
-        if (found.fit > EVD_FIT_OTHER_ANSWER && !is_excluded) set_add(&own->missed_by, accounting->at);
+        if (found.fit > EVD_FIT_OTHER_ANSWER && may_be_missed) set_add(&own->missed_by, accounting->at);
         if (own->verdict == NULL || found.fit > own->verdict->fit) own->verdict = keep(accounting, found);
     }
 }
