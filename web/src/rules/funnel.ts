@@ -94,11 +94,17 @@ function includedStep(overview: Overview, last?: Step): FunnelStep[] {
 /**
  * A study leaves the step's `done` while additions or corrections wait, although its final answers are still pooled.
  * So `done` is never called "finalised": the caption counts what is left. A queried study has been finalised.
+ * A study that waits for a check may be final already, so it is counted apart.
  */
-function finalisedCaption({ done, total, waiting }: Step): string {
-  const queries = waiting.find(({ kind }) => kind === 'queries');
-  const left = total - done - (queries ? queries.forYou + queries.forOthers + (queries.forNobody ?? 0) : 0);
-  return left > 0 ? `${printed(left)} to finalise` : `${printed(total)} finalised`;
+function finalisedCaptions({ done, total, waiting, checking }: Step): string[] {
+  const waitingFor = (wanted: Step['waiting'][number]['kind']) => {
+    const work = waiting.find(({ kind }) => kind === wanted);
+    return work ? work.forYou + work.forOthers + (work.forNobody ?? 0) : 0;
+  };
+  const unchecked = checking ? waitingFor('comparisons') : 0;
+  const left = total - done - waitingFor('queries') - unchecked;
+  const captions = stated(left > 0 && `${printed(left)} to finalise`, unchecked > 0 && `${printed(unchecked)} to check`);
+  return captions.length > 0 ? captions : [`${printed(total)} finalised`];
 }
 
 function extractionStep(overview: Overview, step: Step): FunnelStep {
@@ -106,7 +112,7 @@ function extractionStep(overview: Overview, step: Step): FunnelStep {
   const fullTexts = ofStage(overview, 'screening', step) ? undefined : ofStage(overview, 'fullTexts', step);
   const captions = stated(
     step.blinded && 'Counts are hidden, because they would reveal votes',
-    comparison && comparison.total > 0 && finalisedCaption(comparison),
+    ...(comparison && comparison.total > 0 ? finalisedCaptions(comparison) : []),
   );
   return {
     title: stepTitle(step, overview.steps),
