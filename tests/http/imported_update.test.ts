@@ -158,7 +158,22 @@ test('the changes name the subgroup that moved under a total, and no other', asy
   const { steps } = (await changes()).analyses.find(({ name }) => name.includes('by blinding'))!;
   const details = steps.flatMap((step) => step.details ?? []);
   assert.equal(details.length, 1);
-  assert.match(details[0]!, /^The subgroup “Open” was 0\.77 .*, and is now 0\.44 /);
+  assert.match(details[0]!, /^The subgroup “Open” was 0\.77 .* before this step, and is 0\.44 .* after it\.$/);
+});
+
+test('a statistic that a correction moved is not said to be that of the version', async () => {
+  const { review, get, aas, changes, replace } = await updating();
+  const [{ id }] = (await get('/analyses')).items;
+  const i2 = async () => Math.round(Number((await get(`/analyses/${id}/result`)).pooled.i2));
+  const ofVersion = await i2();
+  for (let copy = 0; copy < 2; copy++) await replace(aas, 21, 3);
+  const corrected = await i2();
+  assert.deepEqual([ofVersion, corrected], [43, 82]);
+  await redefine(review, id, { measure: 'RD' });
+  const sentence = `I² was 82% before this step, and is ${await i2()}% after it.`;
+  const { steps } = (await changes()).analyses.find(({ analysisId }) => analysisId === id)!;
+  assert.deepEqual(steps.at(-1)!.details, [sentence]);
+  assert.ok(textOf(await manuscriptOf(review), 'changes').includes(sentence));
 });
 
 test('a correction names the copies that it missed, and the methods say that imported data were revised', async () => {
