@@ -305,11 +305,23 @@ test('999 can be a real mean beside a missing n, and the methods say how the exp
   assert.ok(
     textOf(await manuscriptOf(review), 'collection').includes(
       'each treated cohort was paired with the untreated cohort of its experiment that had the same disease models ' +
-        'and co-treatments. Its last time point is the last that it shared with its control. The codes 999 and 9999 ' +
-        'were read as missing values, except in columns where they were real numbers.',
+        'and co-treatments. Its last time point is the last that it shared with its control. Entries of 999 or 9999 ' +
+        'were read as missing values in some columns, and as real numbers in others. ' +
+        '[Name the columns in which they were read as missing.]',
     ),
   );
 });
+
+for (const [code, sentence] of [
+  ['missing', 'Entries of 999 or 9999 were read as missing values.'],
+  ['number', 'Entries of 999 or 9999 were read as real numbers, not as missing values.'],
+] as const)
+  test(`the methods say that every 999 was read as "${code}"`, async () => {
+    const file = syrfFile([...pair(LUND, 999), ...pair(paper('Vik', 2), 40)]);
+    const methods = textOf(await manuscriptOf((await importFile(daemon, file, { code })).review), 'collection');
+    assert.deepEqual(methods.match(/Entries of 999[^.]*\./g), [sentence]);
+    assert.doesNotMatch(methods, /Name the columns/);
+  });
 
 test('the methods say that a person chose controls, and name no rule that was not used', async () => {
   const file = syrfFile(pair(LUND, 40).map((row, at) => ({ ...row, ExperimentId: `experiment ${at}` })));

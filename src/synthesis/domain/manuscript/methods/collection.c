@@ -295,6 +295,18 @@ static void write_items(const struct evd_methods *methods, struct evd_builder *b
     }
 }
 
+static void add_syrf_codes(const struct evd_syrf_reading *syrf, struct evd_builder *builder) {
+    if (syrf->has_missing_codes && syrf->has_real_codes) {
+        evd_builder_print(builder, "Entries of 999 or 9999 were read as missing values in some columns, and as real "
+                                   "numbers in others. ");
+        evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Name the columns in which they were read as missing. ");
+    } else if (syrf->has_missing_codes) {
+        evd_builder_print(builder, "Entries of 999 or 9999 were read as missing values. ");
+    } else if (syrf->has_real_codes) {
+        evd_builder_print(builder, "Entries of 999 or 9999 were read as real numbers, not as missing values. ");
+    }
+}
+
 static void add_syrf_reading(const struct evd_syrf_reading *syrf, struct evd_builder *builder) {
     evd_builder_paragraph(builder);
     evd_builder_print(builder,
@@ -303,9 +315,7 @@ static void add_syrf_reading(const struct evd_syrf_reading *syrf, struct evd_bui
                       syrf->has_chosen_controls ? "Where that did not single out a control, we chose one. " : "");
     if (syrf->takes_last_times)
         evd_builder_print(builder, "Its last time point is the last that it shared with its control. ");
-    if (syrf->has_missing_codes)
-        evd_builder_print(builder, "The codes 999 and 9999 were read as missing values%s. ",
-                          syrf->has_real_codes ? ", except in columns where they were real numbers" : "");
+    add_syrf_codes(syrf, builder);
 }
 
 void evd_methods_write_collection(const struct evd_methods *methods, struct evd_builder *builder) {
