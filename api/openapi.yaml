@@ -64171,7 +64171,7 @@ components:
       type: object
       description: |-
         A table for a script, with `study_id`, `study`, `year`, the numbers, and each description under its label. Empty columns are left out.
-        A network has the columns of `network.csv`, and `scale`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm` and `scale`.
+        A network has the columns of `network.csv`, and `scale`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm`, `scale` and, if they are correlated, `study_label`.
         A form's results have a line for each arm's result or estimate, with names such as `outcome`, `events`, `n`, `mean`, `tp` and `yi`.
       required:
         - name
@@ -64207,7 +64207,7 @@ components:
       type: object
       description: |-
         A table for a script, with `study_id`, `study`, `year`, the numbers, and each description under its label. Empty columns are left out.
-        A network has the columns of `network.csv`, and `scale`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm` and `scale`.
+        A network has the columns of `network.csv`, and `scale`. Rows have those of `rows.csv` without weights or pooled numbers, and `sm`, `scale` and, if they are correlated, `study_label`.
         A form's results have a line for each arm's result or estimate, with names such as `outcome`, `events`, `n`, `mean`, `tp` and `yi`.
       required:
         - name

@@ -6,8 +6,10 @@ import type { Schemas } from '../http/support/caller.js';
 import { parseRecords } from '../http/support/csv.js';
 import { Daemon } from '../http/support/daemon.js';
 import type { Review } from '../http/support/review.js';
+import { importFile } from '../http/support/revman.js';
 import { body } from '../http/support/screening.js';
 import { OwnScript, uploaded } from '../http/support/scripts.js';
+import { paper, syrfFile, twoDoses } from '../http/support/syrf.js';
 import { R, skip } from './r.js';
 import { Folder } from './script_folder.js';
 import { smokingReview } from './smoking.js';
@@ -88,6 +90,18 @@ describe('the starters on the rows of an analysis', { skip, concurrency: 2 }, ()
       [['Studies', '24']],
     );
   });
+});
+
+test('the average of a study’s correlated rows has the label of the study', { skip }, async () => {
+  const file = syrfFile(['Aas', 'Berg', 'Lund'].flatMap((author, at) => twoDoses(paper(author, at + 1))));
+  const { review, results } = await importFile(daemon, file);
+  const { analysis, rows } = (await results())[0]!;
+  assert.equal(rows.length, 6);
+  const { tables } = await (await create(review, 'pairwise', { export: 'rows', analysisId: analysis.id })).run();
+  assert.deepEqual(
+    tables[0]!.rows.map(({ cells }) => cells[0]),
+    ['Aas 2020', 'Berg 2020', 'Lund 2020'],
+  );
 });
 
 describe('the starters on single proportions without a total or subgroups', { skip, concurrency: 2 }, () => {

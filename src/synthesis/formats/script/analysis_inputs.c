@@ -122,15 +122,18 @@ struct evd_input_table evd_rows_input(const struct evd_meta_report *report, cons
     evd_input_add_column(source.writer, EVD_TEXT("sm"));
     evd_input_add_column(source.writer, EVD_TEXT("scale"));
     evd_input_add_column(source.writer, EVD_TEXT("sample"));
+    evd_input_add_column(source.writer, EVD_TEXT("study_label"));
     add_description_columns(&source);
     for (size_t line = 0; line < source.export.row_count; line++) {
         if (!evd_text_equal(cell_of(&source, line, "type"), is_of_total ? EVD_TEXT("totalRow") : EVD_TEXT("row")))
             continue;
         const struct evd_meta_row *row = next++;
-        (void)begin_row(&source, line, row->study_id, row->label);
+        const struct evd_study_data *study = begin_row(&source, line, row->study_id, row->label);
         evd_input_add_cell(source.writer, evd_text_from(measure->metafor), true, arena);
         evd_input_add_cell(source.writer, evd_text_from(scales[measure->scale]), true, arena);
         evd_input_add_cell(source.writer, is_correlated ? sample_of(row, &samples, arena) : EVD_TEXT(""), true, arena);
+        /* A row's label may name its arm, which does not describe an average of the sample's rows. */
+        evd_input_add_cell(source.writer, is_correlated ? study->label : EVD_TEXT(""), false, arena);
         for (size_t i = 0; i < description_count(&source); i++)
             evd_input_add_cell(source.writer, row->descriptions[i].choice, false, arena);
         evd_input_end_row(source.writer);

@@ -7,13 +7,18 @@ library(metafor) # once: install.packages("metafor")
 
 # The arms' numbers are read too, so that the page can show which of them was corrected.
 arms <- grep("^([acxnrt]|(n|m|sd|x|t)[12])i$", ev_columns("{input}"), value = TRUE)
-d <- ev_data("{input}", c("measure", "sm", "scale", arms, "yi", "vi"), optional = c("year", "subgroup", "in_total", "sample"))
+d <- ev_data("{input}", c("measure", "sm", "scale", arms, "yi", "vi"),
+             optional = c("year", "subgroup", "in_total", "sample", "study_label"))
 d <- d[!is.na(d$yi), ]
 # A study's rows in different subgroups may share participants. Then only one subgroup is taken: choose which.
 part <- if ("in_total" %in% names(d)) d$subgroup[1]
 if (!is.null(part)) d <- d[d$subgroup == part, ]
 # Rows of one sample are correlated, so they are averaged. State your own correlation.
-if ("sample" %in% names(d)) d <- aggregate(escalc(yi = yi, vi = vi, data = d), cluster = sample, rho = 0.5)
+if ("sample" %in% names(d)) {
+  averaged <- d$sample %in% d$sample[duplicated(d$sample)]
+  d$study[averaged] <- d$study_label[averaged] # without the arm or outcome of any one row
+  d <- aggregate(escalc(yi = yi, vi = vi, data = d), cluster = sample, rho = 0.5)
+}
 natural <- function(x) ev_natural(x, d$scale)
 
 # Choose the model of your analysis, such as method = "DL", or test = "knha" for the Hartung-Knapp interval.
