@@ -66,7 +66,14 @@ test('studies whose final answers stand while more waits are never called “0 f
 test('studies that wait for a check are not counted as “to finalise”', () => {
   const captions = (total: number, checking: boolean) => {
     const waiting = [{ kind: 'comparisons', forYou: 9, forOthers: 2 }];
-    const steps = ['extraction', 'comparison'].map((kind) => ({ kind, stageId: 'X', done: 0, total, waiting, checking }));
+    const steps = ['extraction', 'comparison'].map((kind) => ({
+      kind,
+      stageId: 'X',
+      done: 0,
+      total,
+      waiting,
+      checking,
+    }));
     return funnelOf({ steps, todo: [] } as any, false).at(-1)!.captions;
   };
   assert.deepEqual(captions(14, true), ['3 to finalise', '11 to check']);

@@ -103,7 +103,10 @@ function finalisedCaptions({ done, total, waiting, checking }: Step): string[] {
   };
   const unchecked = checking ? waitingFor('comparisons') : 0;
   const left = total - done - waitingFor('queries') - unchecked;
-  const captions = stated(left > 0 && `${printed(left)} to finalise`, unchecked > 0 && `${printed(unchecked)} to check`);
+  const captions = stated(
+    left > 0 && `${printed(left)} to finalise`,
+    unchecked > 0 && `${printed(unchecked)} to check`,
+  );
   return captions.length > 0 ? captions : [`${printed(total)} finalised`];
 }
 
