@@ -158,7 +158,7 @@ test('the changes name the subgroup that moved under a total, and no other', asy
   const { steps } = (await changes()).analyses.find(({ name }) => name.includes('by blinding'))!;
   const details = steps.flatMap((step) => step.details ?? []);
   assert.equal(details.length, 1);
-  assert.match(details[0]!, /^The subgroup “Open” was 0\.77 .* before this step, and is 0\.44 .* after it\.$/);
+  assert.match(details[0]!, /^The subgroup “Open” was 0\.77 .*, and is now 0\.44 /);
 });
 
 test('a statistic that a correction moved is not said to be that of the version', async () => {
@@ -170,10 +170,12 @@ test('a statistic that a correction moved is not said to be that of the version'
   const corrected = await i2();
   assert.deepEqual([ofVersion, corrected], [43, 82]);
   await redefine(review, id, { measure: 'RD' });
-  const sentence = `I² was 82% before this step, and is ${await i2()}% after it.`;
+  const sentence = `I² was 82%, and is now ${await i2()}%.`;
   const { steps } = (await changes()).analyses.find(({ analysisId }) => analysisId === id)!;
   assert.deepEqual(steps.at(-1)!.details, [sentence]);
-  assert.ok(textOf(await manuscriptOf(review), 'changes').includes(sentence));
+  const text = textOf(await manuscriptOf(review), 'changes');
+  assert.ok(text.includes(sentence));
+  assert.match(text, /Each step is compared with the row above it\./);
 });
 
 test('a correction names the copies that it missed, and the methods say that imported data were revised', async () => {

@@ -134,21 +134,21 @@ test('the changes since a version say what a change of method did', async () => 
   await chooseMethods(review, { ratioTest: 'egger' });
   assert.equal(
     await changes(),
-    "changed\ndefinition\nThe test of asymmetry was Peters' test (p = #) before this step, and is Egger's test (p = #) after it.",
+    "changed\ndefinition\nThe test of asymmetry was Peters' test (p = #), and is now Egger's test (p = #).",
   );
   await chooseMethods(review, { ratioTest: 'peters' });
   await redefine(review, id, { moderators: ['age'] });
   assert.equal(
     await changes(),
-    'changed\ndefinition\nThe meta-regression was not reported before this step, and is on “Mean age” (Q = #, p = #) after it.',
+    'changed\ndefinition\nThe meta-regression was not reported, and is now on “Mean age” (Q = #, p = #).',
   );
   await redefine(review, id, { moderators: undefined, model: 'derSimonianLaird' });
   assert.match(
     await changes(),
-    /\(REML\) before this step, and is .*Laird\) after it\.\nI² was #% before this step, and is #% after it\.\nThe prediction interval was # to # before this step, and is # to # after it\.$/,
+    /\(REML\), and is now .*Laird\)\.\nI² was #%, and is now #%\.\nThe prediction interval was # to #, and is now # to #\.$/,
   );
   await body(review.admin.post(`${review.path}/update`, { versionId: version }));
-  assert.match(textOf(await manuscriptOf(review), 'changes'), /I² was \d+% before this step, and is \d+% after it/);
+  assert.match(textOf(await manuscriptOf(review), 'changes'), /I² was \d+%, and is now/);
 });
 
 test('the script runs the tests of asymmetry that were chosen, and no others', async () => {

@@ -107,9 +107,8 @@ struct evd_texts evd_reported_statistics_compare(const struct evd_reported_stati
     for (enum statistic at = 0; at < STATISTIC_COUNT; at++) {
         const char *was = before->values[at], *is = after->values[at];
         if (was == NULL || is == NULL ? was == is : strcmp(was, is) == 0) continue;
-        sentences.items[sentences.count++] =
-            evd_text_print(arena, "%s was %s before this step, and is %s after it.", subjects[at],
-                           text_of(before, at, arena), text_of(after, at, arena));
+        sentences.items[sentences.count++] = evd_text_print(arena, "%s was %s, and is now %s.", subjects[at],
+                                                            text_of(before, at, arena), text_of(after, at, arena));
     }
     return sentences.count == 0 ? ((struct evd_texts){0}) : sentences;
 }

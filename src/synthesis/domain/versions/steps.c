@@ -212,10 +212,9 @@ static void add_moved_subgroups(const struct run *run, struct evd_change_step *s
                 unlisted++;
                 continue;
             }
-            const struct evd_text sentence = evd_text_print(run->arena,
-                                                            "The subgroup “" EVD_TEXT_FMT "” was " EVD_TEXT_FMT
-                                                            " before this step, and is " EVD_TEXT_FMT " after it.",
-                                                            EVD_TEXT_ARG(name), EVD_TEXT_ARG(was), EVD_TEXT_ARG(is));
+            const struct evd_text sentence = evd_text_print(
+                run->arena, "The subgroup “" EVD_TEXT_FMT "” was " EVD_TEXT_FMT ", and is now " EVD_TEXT_FMT ".",
+                EVD_TEXT_ARG(name), EVD_TEXT_ARG(was), EVD_TEXT_ARG(is));
             EVD_LIST_PUT(run->arena, step->details, NULL, &sentence);
         }
     if (unlisted == 0 || step->details.count == MOST_DETAILS) return;

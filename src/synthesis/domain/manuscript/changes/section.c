@@ -149,7 +149,8 @@ static void write_analyses(const struct evd_review_changes *changes, struct evd_
     evd_builder_refer(builder, "change-steps");
     evd_builder_print(builder, " shows how each result changed. ");
     evd_builder_table(builder, "change-steps");
-    evd_builder_print(builder, "Results of the previous version and of this one, with the steps between them.");
+    evd_builder_print(builder, "Results of the previous version and of this one, with the steps between them. "
+                               "Each step is compared with the row above it.");
     evd_builder_headings(builder, (const char *const[]){"Step", "Result", "Studies whose rows changed", NULL});
     for (size_t i = 0; i < changes->analyses.count; i++)
         if (changes->analyses.items[i].status.value != EVD_ANALYSIS_UNCHANGED)

@@ -72,6 +72,9 @@ export function AnalysisChange({ change, changes }: { change: Schemas['AnalysisC
           ])}
         />
       )}
+      {steps.slice(1).some(({ details }) => details?.length) && (
+        <p class="muted">Each step is compared with the one before it.</p>
+      )}
     </Card>
   );
 }
