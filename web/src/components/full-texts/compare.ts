@@ -1,6 +1,6 @@
 // Compares PDFs with the project's studies, by their first pages.
 import type { Schemas } from '@evidenced/client';
-import { loadLibrary } from '../../api/chunks';
+import { loadPdfLibrary } from '../../api/pdf-library';
 import { ok, type ProjectApi } from '../../api/project-api';
 import { titleOf } from '../../rules/format';
 import { cluesOf, doubtOf, needsWeighing, weigh, type Clues, type Doubt, type FirstPages } from './clues';
@@ -13,7 +13,7 @@ type PdfBundle = { readFirstPages: (bytes: Uint8Array) => Promise<FirstPages> };
 
 /** Takes `bytes`. */
 export async function readClues(bytes: Uint8Array): Promise<Clues> {
-  const { readFirstPages } = await loadLibrary<PdfBundle>('pdf', 'The PDF viewer');
+  const { readFirstPages } = await loadPdfLibrary<PdfBundle>();
   return cluesOf(await readFirstPages(bytes));
 }
 

@@ -1,7 +1,7 @@
 // Opens PDFs in a worker, within the console's Content-Security-Policy.
 import { getDocument, PDFWorker, VerbosityLevel, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import { urlOf } from '../../api/chunks';
-import { startWorker, type PdfHelpers } from './pdf-helpers';
+import { startWorker, type PdfHelpers } from '../../api/pdf-helpers';
 import { unreadablePdf } from './unreadable';
 
 let helpers: PdfHelpers | undefined;

@@ -7,7 +7,9 @@ type TrustedTypes = {
   ) => { createScriptURL: (url: string) => string };
 };
 
-export type PdfHelpers = { port: Promise<Worker>; loadData: () => Promise<typeof import('./pdf-data')> };
+type PdfData = { readData: (filename: string) => Promise<Uint8Array> };
+
+export type PdfHelpers = { port: Promise<Worker>; loadData: () => Promise<PdfData> };
 
 /** Without a port of ours, the Content-Security-Policy would make pdf.js parse on the main thread. */
 export function startWorker(url: string): Promise<Worker> {
