@@ -36003,6 +36003,19 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: withFigures
+          in: query
+          description: "`false` leaves each page's `svg` empty and omits `rowStudyIds`. Drawings are most of a large manuscript.
+            By default `true`."
+          schema:
+            type: boolean
+            default: false
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -36418,6 +36431,13 @@ paths:
           in: query
           description: "`false` keeps the interventions apart: it omits the protocol's analyses and their two sides. By default
             `true`."
+          schema:
+            type: boolean
+            default: false
+        - name: protocolApart
+          in: query
+          description: "`true` gives the protocol's analyses only under `protocol`. The other members are then those of
+            `withProtocol=false`."
           schema:
             type: boolean
             default: false

@@ -78,6 +78,14 @@ test('an analysis of aspirin alone groups only its two sides, and ASA waits', as
   assert.deepEqual(await analysisFindings(made), ['unsortedArm: C']);
 });
 
+test("one response has both the protocol's analyses and those that keep the interventions apart", async () => {
+  const made = await Meanings.of(daemon, OUTCOMES, ASPIRIN);
+  const merged = await proposalsOf(made);
+  const apart = await proposalsOf(made, '?withProtocol=false');
+  assert.notDeepEqual(merged.proposals, apart.proposals);
+  assert.deepEqual(await proposalsOf(made, '?protocolApart=true'), { ...apart, protocol: merged.protocol });
+});
+
 test('a late study still waits after an analysis of another outcome is created', async () => {
   const pain = { id: 'P', arms: ['Aspirin', 'Placebo'], tables: [means({ listed: 'pain' }, 30, 40)] };
   const made = await Meanings.of(daemon, OUTCOMES, [...ASPIRIN, pain]);

@@ -11,6 +11,8 @@ import { generator } from './support/random.js';
 const SEED = Number(process.env['SEED'] ?? 1);
 const ROUNDS = Number(process.env['CACHE_ROUNDS'] ?? 1);
 const MANUSCRIPT = 'exports/manuscript.json';
+const TEXT = 'exports/manuscript-parts.json?withFigures=false';
+const OVERVIEW = 'overview?complete=true';
 
 const daemons: Daemon[] = [];
 
@@ -63,7 +65,7 @@ test('every cached report equals an uncached one after each change', async () =>
   const made = await ChangingReview.of(daemons[0]!, random);
   await made.addSyntheses();
   const { review, pair } = made;
-  const ofTeam = ['prisma', 'summary-of-findings', 'retractions', 'overview?complete=true', ...agreementsOf(made)];
+  const ofTeam = ['prisma', 'summary-of-findings', 'retractions', OVERVIEW, ...agreementsOf(made)];
   const cuts: string[] = [];
 
   async function compareAll(after: string): Promise<void> {
@@ -78,12 +80,14 @@ test('every cached report equals an uncached one after each change', async () =>
     const others = [
       'results-not-pooled',
       'analysis-proposals',
+      'analysis-proposals?protocolApart=true',
+      TEXT,
       `${plot}?asOf=${asOf}`,
       `${MANUSCRIPT}?asOf=${asOf}`,
       `prisma?asOf=${asOf}`,
     ];
     await compare(made, review.admin, others[random(others.length)]!, after);
-    for (const report of [random(2) === 0 ? 'checks' : MANUSCRIPT, results[random(results.length)]!, ...ofTeam])
+    for (const report of [['checks', MANUSCRIPT, TEXT][random(3)]!, results[random(results.length)]!, ...ofTeam])
       await compare(made, pair[0], report, `${after}, for a blinded reviewer`);
     for (const person of [review.admin, ...pair]) person.moveTo(daemons[random(daemons.length)]!);
   }
@@ -99,6 +103,25 @@ test('every cached report equals an uncached one after each change', async () =>
     }
   }
   assert.ok((await metric('report_part_hits_total')) > (await metric('report_part_misses_total')));
+});
+
+test('the overview reuses the checks of a manuscript, unless that has other rules', async () => {
+  const made = await ChangingReview.of(daemons[0]!, generator(SEED));
+  const get = (report: string) => read(made, made.review.admin, daemons[0]!, report);
+
+  async function runsChecksAfter(manuscript: string): Promise<boolean> {
+    await made.changes['vote']!(async () => {});
+    await get(manuscript);
+    const earlier = await metric('report_part_hits_total');
+    const served = await get(OVERVIEW);
+    const hits = (await metric('report_part_hits_total')) - earlier;
+    assert.equal(served, await get(uncached(OVERVIEW)));
+    return hits > 0;
+  }
+
+  await get('checks');
+  assert.equal(await runsChecksAfter(TEXT), false);
+  assert.equal(await runsChecksAfter(`${TEXT}&screening=${made.screening.profile}`), true);
 });
 
 test('a report computes only the parts that a change touched', async () => {
@@ -135,7 +158,7 @@ test('a report computes only the parts that a change touched', async () => {
   assert.ok((await metric('report_cache_bytes')) > 0);
 
   await made.addSyntheses();
-  const reports = [MANUSCRIPT, 'prisma', 'overview?complete=true', ...agreementsOf(made)];
+  const reports = [MANUSCRIPT, 'prisma', OVERVIEW, ...agreementsOf(made)];
   for (const report of reports) await lookups(report);
   for (const report of reports) {
     await made.changes['vote']!(none);

@@ -122,6 +122,15 @@ test('a main analysis is in the paper, and each other one has a row there', asyn
   assert.doesNotMatch(textOf(supplement, 'collection'), /approved without changes/);
 });
 
+test('the parts without figures lack only the drawings', async () => {
+  const { review } = await variedReview();
+  const whole = await partsOf(review);
+  const withoutDrawings = (member: string, value: unknown) =>
+    member === 'svg' ? '' : member === 'rowStudyIds' ? undefined : value;
+  assert.match(JSON.stringify(whole), /<svg/);
+  assert.deepEqual(await partsOf(review, '?withFigures=false'), JSON.parse(JSON.stringify(whole, withoutDrawings)));
+});
+
 test('only main analyses are proposed for the summary of findings, and no update drops a role unawares', async () => {
   const { review, main, common } = await variedReview();
   const proposed = async () => (await summaryOf(review)).proposals[0]!.definition.rows.map((row) => row.analysisId);

@@ -172,6 +172,7 @@ operations:
       `manuscript.json` as two documents from one cut. Each numbers its own tables, figures and references.
       A mention of the other document is a run of the kind `text` with a `target`.
       A section that both have gets `-supplement` after its `id` in the supplement. If no analysis is main, the paper reports all in full.
+    query: {withFigures: "`false` leaves each page's `svg` empty and omits `rowStudyIds`. Drawings are most of a large manuscript. By default `true`."}
     response:
       paper:
         title: Honey for coughs

@@ -58,7 +58,7 @@ EXPORT(manuscript_references, "ExportManuscriptReferences", "exports/manuscript.
 EXPORT(manuscript_markdown, "ExportManuscriptMarkdown", "exports/manuscript.md", manuscript_markdown,
        .content_type = "text/markdown; charset=utf-8", .query = EVD_QUERY(UPDATE, &evd_parameter_part));
 EXPORT(manuscript_parts, "ExportManuscriptParts", "exports/manuscript-parts.json", manuscript_parts,
-       .query = EVD_QUERY(UPDATE), .answer = &evd_type_manuscript_parts);
+       .query = EVD_QUERY(UPDATE, &evd_parameter_with_figures, UNCACHED), .answer = &evd_type_manuscript_parts);
 EXPORT(values, "ExportValues", "exports/values.json", values,
        .query = EVD_QUERY(&evd_parameter_as_of, &evd_parameter_saved_version), .answer = &evd_type_review_values);
 
@@ -66,7 +66,7 @@ EXPORT(values, "ExportValues", "exports/values.json", values,
 #define PLAIN_TEXT     "text/plain; charset=utf-8"
 
 EXPORT(analysis_proposals, "ProposeAnalyses", "analysis-proposals", analysis_proposals,
-       .query = EVD_QUERY(&evd_parameter_as_of, UNCACHED, &evd_parameter_with_protocol),
+       .query = EVD_QUERY(&evd_parameter_as_of, UNCACHED, &evd_parameter_with_protocol, &evd_parameter_protocol_apart),
        .answer = &evd_type_analysis_proposals);
 EXPORT(not_pooled, "ListResultsNotPooled", "results-not-pooled", not_pooled,
        .query = EVD_QUERY(&evd_parameter_as_of, UNCACHED), .answer = &evd_type_results_not_pooled);

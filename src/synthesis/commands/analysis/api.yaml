@@ -99,7 +99,7 @@ operations:
       Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing. The protocol's analyses
       come first, with all interventions against their controls. Without any, it joins only arms whose names differ in their dose. A time such as "Visit 1" may be a baseline, so until it is sorted it is proposed only
       if there is no other. Counts are proposed as an odds ratio if a case-control study gives some of them.
-    query: {withProtocol: "`false` keeps the interventions apart: it omits the protocol's analyses and their two sides. By default `true`."}
+    query: {withProtocol: "`false` keeps the interventions apart: it omits the protocol's analyses and their two sides. By default `true`.", protocolApart: "`true` gives the protocol's analyses only under `protocol`. The other members are then those of `withProtocol=false`."}
     response: {proposals: [{definition: *definition, studyCount: 4, times: [{name: 6 weeks, studyCount: 4}], units: [{name: mm, studyCount: 4}]}], sorting: *sorting, arms: [], forms: [], outcomeSorting: *outcomeSorting, outcomes: [], times: []}
   ListResultsNotPooled:
     tag: Analyses

@@ -331,3 +331,20 @@ struct evd_manuscript_parts evd_manuscript_split(const struct evd_manuscript *wh
     supplement.document->title = evd_text_print(arena, EVD_TEXT_FMT ": supplement", EVD_TEXT_ARG(whole->title));
     return (struct evd_manuscript_parts){.paper = paper.document, .supplement = supplement.document};
 }
+
+static void omit_drawings(struct evd_manuscript_section *section) {
+    for (size_t i = 0; i < section->blocks.count; i++) {
+        struct evd_manuscript_figure *figure = section->blocks.items[i].figure;
+        if (figure == NULL) continue;
+        figure->row_studies.count = 0;
+        for (size_t at = 0; at < figure->pages.count; at++)
+            figure->pages.items[at].svg = EVD_TEXT("");
+    }
+}
+
+void evd_manuscript_parts_omit_drawings(struct evd_manuscript_parts parts) {
+    for (size_t i = 0; i < parts.paper->sections.count; i++)
+        omit_drawings(&parts.paper->sections.items[i]);
+    for (size_t i = 0; i < parts.supplement->sections.count; i++)
+        omit_drawings(&parts.supplement->sections.items[i]);
+}

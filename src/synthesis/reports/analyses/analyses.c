@@ -89,6 +89,19 @@ static void read_file(struct evd_call *call, evd_meta_writer *write, page_maker 
 }
 
 const struct evd_parameter evd_parameter_with_protocol = {.name = "withProtocol", .kind = EVD_PARAMETER_FLAG};
+const struct evd_parameter evd_parameter_protocol_apart = {.name = "protocolApart", .kind = EVD_PARAMETER_FLAG};
+
+static struct evd_analysis_proposals propose(struct evd_call *call, const struct evd_report_analyses *analyses) {
+    struct evd_arena *arena = evd_call_arena(call);
+    if (evd_call_argument(call, &evd_parameter_with_protocol).is_false)
+        return evd_analyses_propose(analyses->plan, &analyses->data, arena);
+    const struct evd_analysis_proposals merged = evd_analyses_propose_with_protocol(
+        analyses->plan, &analyses->data, analyses->statements, evd_call_level(call), arena);
+    if (merged.protocol == NULL || evd_call_argument(call, &evd_parameter_protocol_apart).number == 0) return merged;
+    struct evd_analysis_proposals apart = evd_analyses_propose(analyses->plan, &analyses->data, arena);
+    apart.protocol = merged.protocol;
+    return apart;
+}
 
 static void proposals_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct file *file = EVD_CALL_STATE(call, file);
@@ -96,11 +109,7 @@ static void proposals_read(struct evd_call *call, const struct evd_export_stream
     const struct evd_report_analyses *analyses = read_analyses(call, EVD_REPORT_PROPOSALS, file);
     (void)stream;
     if (analyses == NULL) return;
-    struct evd_analysis_proposals view =
-        evd_call_argument(call, &evd_parameter_with_protocol).is_false
-            ? evd_analyses_propose(analyses->plan, &analyses->data, arena)
-            : evd_analyses_propose_with_protocol(analyses->plan, &analyses->data, analyses->statements,
-                                                 evd_call_level(call), arena);
+    struct evd_analysis_proposals view = propose(call, analyses);
     for (size_t i = 0; i < view.proposals.count; i++)
         evd_analysis_definition_keep_usable(view.proposals.items[i].definition, evd_call_level(call));
     add_ids(call, analyses, &view);

@@ -33,7 +33,7 @@ bool evd_report_analyses_need(const struct evd_report *report, const struct evd_
 /** After every form was visited: add a folder for each analysis. */
 void evd_paper_add_analyses(struct evd_paper *paper);
 
-extern const struct evd_parameter evd_parameter_with_protocol;
+extern const struct evd_parameter evd_parameter_with_protocol, evd_parameter_protocol_apart;
 
 extern const struct evd_export_source evd_source_analysis_proposals, evd_source_analysis_result,
     evd_source_analysis_forest, evd_source_analysis_funnel, evd_source_analysis_bubble,

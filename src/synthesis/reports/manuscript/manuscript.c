@@ -16,6 +16,7 @@ static_assert(4 * (EVD_MANUSCRIPT_BYTES + EVD_MANUSCRIPT_RESERVE_BYTES + EVD_LIM
 
 const struct evd_parameter evd_parameter_part = {
     .name = "part", .kind = EVD_PARAMETER_CHOICE, .values = (const char *const[]){"paper", "supplement", NULL}};
+const struct evd_parameter evd_parameter_with_figures = {.name = "withFigures", .kind = EVD_PARAMETER_FLAG};
 
 const struct evd_manuscript *evd_manuscript_requested(struct evd_call *call, const struct evd_manuscript *whole) {
     const struct evd_argument part = evd_call_argument(call, &evd_parameter_part);
@@ -62,6 +63,7 @@ static bool file_write(struct evd_call *call, struct evd_export_stream *stream, 
     evd_sheet_start(&stream->sheet, out); /* the byte order mark, if it was requested */
     if (stream->part.source == &evd_source_manuscript_parts) {
         const struct evd_manuscript_parts parts = evd_manuscript_split(file->manuscript, evd_call_arena(call));
+        if (evd_call_argument(call, &evd_parameter_with_figures).is_false) evd_manuscript_parts_omit_drawings(parts);
         evd_json_write(&evd_type_manuscript_parts, &parts, out);
     } else if (stream->part.source == &evd_source_manuscript_markdown)
         evd_manuscript_write_markdown(evd_manuscript_requested(call, file->manuscript), out);

@@ -10,7 +10,11 @@ extern const struct evd_export_source evd_source_included, evd_source_included_r
     evd_source_dropped, evd_source_methods, evd_source_characteristics, evd_source_checks, evd_source_paper,
     evd_source_manuscript, evd_source_manuscript_markdown, evd_source_manuscript_parts;
 
-extern const struct evd_parameter evd_parameter_part;
+extern const struct evd_parameter evd_parameter_part, evd_parameter_with_figures;
+
+/** After every form was visited: the findings. The Overview reuses them, unless the request changes the rules. Fetches.
+ */
+struct evd_review_checks evd_export_findings(struct evd_call *call, const struct evd_report *report);
 
 /** The paper or the supplement if the request names one, and else `whole`. In the call's arena. */
 const struct evd_manuscript *evd_manuscript_requested(struct evd_call *call, const struct evd_manuscript *whole);

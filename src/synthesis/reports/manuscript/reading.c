@@ -25,6 +25,7 @@
 #include "synthesis/reports/analyses/grade.h"
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 #include "synthesis/reports/manuscript/described.h"
+#include "synthesis/reports/manuscript/manuscript.h"
 #include "synthesis/reports/manuscript/written.h"
 #include "synthesis/reports/reader/parts.h"
 #include "synthesis/reports/versions/retractions.h"
@@ -428,6 +429,6 @@ struct evd_outcome evd_manuscript_read(struct evd_call *call, struct evd_report 
     const struct evd_outcome outcome = evd_manuscript_visit_forms(reading);
     if (outcome.code != EVD_OK) return outcome;
     if (report->checks == NULL) return evd_manuscript_finish(reading, NULL, ret_manuscript);
-    const struct evd_review_checks checks = evd_report_findings(call, report);
+    const struct evd_review_checks checks = evd_export_findings(call, report);
     return evd_manuscript_finish(reading, &checks, ret_manuscript);
 }

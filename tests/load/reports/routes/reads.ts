@@ -61,6 +61,8 @@ function queriesOf({ project, stages, ids }: FullReview, transient: Transient): 
     listFlowStudies: { '': 'count=total_studies_ma' },
     getOverview: { complete: 'complete=true' },
     exportAnswersCsv: { gold: 'gold=true' },
+    exportManuscriptParts: { text: 'withFigures=false' },
+    proposeAnalyses: { apart: 'protocolApart=true' },
     exportRunFile: { '': 'path=scripts/model.R' },
     exportValues: { version: `version=${ids.version}` },
     findReceipt: { '': `project=${project}&key=${transient.commandKey}` },

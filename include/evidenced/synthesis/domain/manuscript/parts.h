@@ -13,4 +13,7 @@
 /** In the arena. Borrows the texts and figures of `whole`, which it leaves unchanged. */
 struct evd_manuscript_parts evd_manuscript_split(const struct evd_manuscript *whole, struct evd_arena *arena);
 
+/** Empties the drawing of every page of a split's figures, and their rows' studies. The whole keeps its own. */
+void evd_manuscript_parts_omit_drawings(struct evd_manuscript_parts parts);
+
 #endif

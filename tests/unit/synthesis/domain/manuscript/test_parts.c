@@ -116,6 +116,32 @@ START_TEST(the_whole_is_unchanged) {
 }
 END_TEST
 
+static size_t drawing_bytes_of(const struct evd_manuscript *manuscript) {
+    size_t size_bytes = 0;
+    for (size_t i = 0; i < manuscript->sections.count; i++)
+        for (size_t at = 0; at < manuscript->sections.items[i].blocks.count; at++) {
+            const struct evd_manuscript_figure *figure = manuscript->sections.items[i].blocks.items[at].figure;
+            for (size_t page = 0; figure != NULL && page < figure->pages.count; page++)
+                size_bytes += figure->pages.items[page].svg.size_bytes;
+        }
+    return size_bytes;
+}
+
+START_TEST(omitting_the_drawings_keeps_the_text_and_the_whole) {
+    const struct evd_manuscript *whole = review_of(5);
+    const size_t whole_bytes = drawing_bytes_of(whole);
+    const struct evd_manuscript_parts parts = evd_manuscript_split(whole, &arena);
+    const char *paper = markdown_of(parts.paper);
+    ck_assert_uint_gt(drawing_bytes_of(parts.paper), 0);
+    ck_assert_uint_gt(drawing_bytes_of(parts.supplement), 0);
+    evd_manuscript_parts_omit_drawings(parts);
+    ck_assert_uint_eq(drawing_bytes_of(parts.paper) + drawing_bytes_of(parts.supplement), 0);
+    ck_assert_uint_eq(drawing_bytes_of(whole), whole_bytes);
+    ck_assert_str_eq(markdown_of(parts.paper), paper);
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: a paper and its supplement", a_section_is_in_the_parts_that_have_its_blocks,
               each_part_numbers_its_own_and_links_only_to_itself,
-              the_paper_cites_the_studies_of_its_supplement_unless_they_are_many, the_whole_is_unchanged)
+              the_paper_cites_the_studies_of_its_supplement_unless_they_are_many, the_whole_is_unchanged,
+              omitting_the_drawings_keeps_the_text_and_the_whole)
