@@ -1,5 +1,6 @@
 // The server's SVG as Preact elements. Only shapes and text are copied, so nothing in it can run or load anything.
 import { h, type ComponentChild } from 'preact';
+import { withBriefRows } from '../../rules/plot-rows';
 
 const ELEMENTS = /^(svg|g|title|desc|text|tspan|rect|circle|path|line|polygon|polyline)$/;
 const ATTRIBUTES =
@@ -49,29 +50,29 @@ export type SvgRow = {
   brief?: () => ComponentChild[];
 };
 
-function cellsAsText(row: SVGElement, firstCell: Element): ComponentChild {
-  const cells = [...row.querySelectorAll('text')].filter((text) => !row.firstElementChild!.contains(text));
-  const place = { x: firstCell.getAttribute('x')!, y: firstCell.getAttribute('y')!, dy: '1em' };
-  return h('text', { ...place, fill: 'transparent' }, ` ${cells.map(({ textContent }) => textContent).join(' ')}`);
-}
+const parse = (svg: string) =>
+  new DOMParser().parseFromString(policy?.createHTML(svg) ?? svg, 'image/svg+xml').documentElement;
 
 /** `drawRow` replaces each row, from the top of the figure down. */
 export function svgElements(svg: string, drawRow: (row: SvgRow) => ComponentChild) {
+  const { brief, wholeRows } = withBriefRows(svg);
+  const childrenOf = (node: Node) => [...node.childNodes].map(copy);
   function copy(node: Node): ComponentChild {
     if (node instanceof Text) return node.data;
     if (!(node instanceof SVGElement) || !ELEMENTS.test(node.localName)) return null;
     // The figure's title would be a tooltip over all of it.
     if (node.matches('svg > title')) return null;
-    const whole = () => [...node.childNodes].map(copy);
-    const index = node.getAttribute('data-row');
-    if (index) {
-      const firstCell = node.querySelector('[data-part] > rect');
-      const brief = firstCell ? () => [copy(node.firstElementChild!), cellsAsText(node, firstCell)] : undefined;
-      return drawRow({ index: Number(index), whole, brief });
-    }
+    const { row, whole } = node.dataset;
+    if (row && whole)
+      return drawRow({
+        index: Number(row),
+        whole: () => childrenOf(parse(`<svg xmlns="${node.namespaceURI}">${wholeRows[Number(whole)]}</svg>`)),
+        brief: () => childrenOf(node),
+      });
+    if (row) return drawRow({ index: Number(row), whole: () => childrenOf(node) });
     const attributes = [...node.attributes].filter(({ name }) => ATTRIBUTES.test(name));
     const copied = Object.fromEntries(attributes.map(({ name, value }) => [name, value]));
-    return h(node.localName, { ...copied, class: classOf(node) || undefined }, whole());
+    return h(node.localName, { ...copied, class: classOf(node) || undefined }, childrenOf(node));
   }
-  return copy(new DOMParser().parseFromString(policy?.createHTML(svg) ?? svg, 'image/svg+xml').documentElement);
+  return copy(parse(brief));
 }
