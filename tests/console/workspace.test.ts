@@ -58,15 +58,6 @@ story('a change in the workspace does not restyle the controls of its form', asy
   assert.deepEqual([...restyled.intersection(new Set(['input', 'select', 'button', 'label', 'td', 'th']))], []);
 });
 
-story('the viewer that an earlier console loads starts its own worker', async () => {
-  const { page } = await analysedReview();
-  const readText = async (bytes: number[]) => {
-    const { readFirstPages } = await import(new URL('pdf.js', document.baseURI).href);
-    return JSON.stringify(await readFirstPages(new Uint8Array(bytes)));
-  };
-  assert.match(await page.evaluate(readText, [...readFileSync(PDF)]), /Table 1\. Control of asthma.*哮喘/);
-});
-
 story('the paper has the height of the window in screening, extraction, comparison and sources', async () => {
   const { review, page, add, addMisread } = await analysedReview();
   await addMisread('Abbott');

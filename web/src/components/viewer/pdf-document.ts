@@ -1,30 +1,27 @@
 // Opens PDFs in a worker, within the console's Content-Security-Policy.
 import { getDocument, PDFWorker, VerbosityLevel, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import { urlOf } from '../../api/chunks';
-import { startWorker, type PdfHelpers } from '../../api/pdf-helpers';
+import type { PdfHelpers } from '../../api/pdf-helpers';
 import { unreadablePdf } from './unreadable';
 
-let helpers: PdfHelpers | undefined;
+let helpers: PdfHelpers;
 let worker: PDFWorker | undefined;
 
+/** Call it before opening a PDF. */
 export function setPdfHelpers(started: PdfHelpers): void {
   helpers = started;
 }
 
-/** The consoles of earlier releases set none, and use the files without a hash. */
-const getHelpers = (): PdfHelpers =>
-  (helpers ??= { port: startWorker(urlOf('pdf-worker.js')), loadData: () => import(urlOf('pdf-data.js')) });
-
 class BundledData {
   async fetch({ filename }: { filename: string }): Promise<Uint8Array> {
-    const { readData } = await getHelpers().loadData();
+    const { readData } = await helpers.loadData();
     return readData(filename);
   }
 }
 
 /** Takes `data`. The document is closed when `signal` aborts. Rejects with a message for the user. */
 export async function openPdf(data: Uint8Array, signal: AbortSignal): Promise<PDFDocumentProxy> {
-  const port = await getHelpers().port;
+  const port = await helpers.port;
   signal.throwIfAborted();
   const task = getDocument({
     data,
