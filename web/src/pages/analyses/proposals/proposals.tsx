@@ -9,19 +9,15 @@ export function Proposals({ isOptional }: { isOptional?: boolean }) {
   const { api } = useProject();
   // Together, so that no button shows before it is known which arms a click would group.
   const read = useRead(['proposals'], () =>
-    Promise.all([
-      api.get('/analysis-proposals', {}),
-      api.get('/analysis-proposals', {}, { withProtocol: false }),
-      api.get('/analyses', {}),
-    ]),
+    Promise.all([api.get('/analysis-proposals', {}, { protocolApart: true }), api.get('/analyses', {})]),
   );
   return (
     <Loaded from={read}>
-      {([{ protocol }, apart, plan]) =>
-        apart.forms.some(({ outcomes }) => outcomes.length > 0) ? (
-          <ProposalLists survey={{ ...apart, protocol }} stored={plan.sorting} />
+      {([survey, plan]) =>
+        survey.forms.some(({ outcomes }) => outcomes.length > 0) ? (
+          <ProposalLists survey={survey} stored={plan.sorting} />
         ) : (
-          !isOptional && <NoData forms={apart.forms} />
+          !isOptional && <NoData forms={survey.forms} />
         )
       }
     </Loaded>
