@@ -182,6 +182,39 @@ story('long figures and tables are drawn when they are asked for', async () => {
   await rows.nth(100).waitFor();
 });
 
+story('the drawings are read once, when a figure or a download first needs them', async () => {
+  const { page, add } = await analysedReview();
+  await add({ Lund: {}, Berg: { arms: { Ibuprofen: 33, Placebo: 40 } } });
+  await visit(page, 'Analyses');
+  await click(page, 'Create the forest plot');
+  await page.locator('.plot').waitFor();
+  const queries: string[] = [];
+  page.on('request', (request) => {
+    const { pathname, search } = new URL(request.url());
+    if (pathname.endsWith('/manuscript-parts.json')) queries.push(search);
+  });
+  const TEXT = '?withFigures=false';
+
+  await visit(page, 'Manuscript');
+  await page.locator('.manuscript').waitFor();
+  assert.deepEqual(queries.splice(0), [TEXT]);
+  await showSection(page, /^Results/, /^Analysis 1/);
+  await page.locator('figure', { hasText: 'Forest plot' }).locator('img').first().waitFor();
+  assert.deepEqual(queries.splice(0), ['']);
+
+  await page.reload();
+  await page.locator('.manuscript img').first().waitFor();
+  assert.deepEqual(queries.splice(0), [''], 'a link to a section');
+
+  await page.goto(page.url().split('?')[0]!);
+  await page.reload();
+  await page.locator('.manuscript').waitFor();
+  const word = unzipSync((await savedFile(page, 'Download › Paper Word')).bytes);
+  assert.ok(Object.keys(word).some((name) => name.endsWith('.png')));
+  await savedFile(page, 'Download › Supplement Word');
+  assert.deepEqual(queries, [TEXT, ''], 'both files are of one cut');
+});
+
 test('many short figures are drawn only up to twenty pages', () => {
   const blocks = [34, ...Array(12).fill(2)].map((length, id) => ({ figure: { id, pages: Array(length) } }));
   const drawn = [...drawnAtOnce([{ blocks } as unknown as Section])];

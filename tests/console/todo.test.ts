@@ -14,7 +14,8 @@ import { find } from '../http/support/merging.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { Tab } from '../http/support/tab.js';
-import { audit, sees } from './browser.js';
+import { analysedReview } from './analyses.js';
+import { audit, sees, visit } from './browser.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { todoItem, type TodoKind } from './todo.js';
 
@@ -275,4 +276,21 @@ story('the badges count the items of the list', async () => {
   await sees(todoItem(page, 'forms'), '2 studies to extract');
   await page.getByRole('navigation').getByRole('link', { name: 'Extraction 3' }).waitFor();
   await audit(page, 'to-do');
+});
+
+story('an outdated count of problems is corrected without a visit to the checks', async () => {
+  const { page, add } = await analysedReview();
+  const results = page.getByRole('navigation').getByRole('link', { name: /^Results \d+$/ });
+  await add({ Lund: { n: 1 } });
+  await page.clock.install();
+  await page.reload();
+  const before = await results.innerText();
+  await visit(page, 'Studies');
+  await add({ Berg: { n: 1 } });
+  const quick = page.waitForResponse(/overview\?review=true$/);
+  await visit(page, 'Protocol');
+  assert.equal((await (await quick).json()).complete, false);
+  const recounted = results.filter({ hasNotText: before.replace(/\D/g, '') });
+  await page.clock.fastForward(15_000);
+  await recounted.waitFor();
 });

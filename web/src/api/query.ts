@@ -61,6 +61,12 @@ export function readEarly(project: string, key: unknown[], response: Promise<unk
   response.then(() => setTimeout(drop, EARLY_READ_MS), drop);
 }
 
+/** `readEarly` for a request that waited for another, so that the page may have sent it meanwhile. */
+export function readEarlyUnlessAsked(project: string, key: unknown[], read: () => Promise<unknown>): void {
+  const { status = 'pending', fetchStatus = 'idle' } = queryClient.getQueryState([project, ...key]) ?? {};
+  if (status === 'pending' && fetchStatus === 'idle') readEarly(project, key, read());
+}
+
 function takeEarlyRead<T>(queryKey: readonly unknown[]): Promise<T> | undefined {
   const response = earlyReads.get(hashKey(queryKey));
   earlyReads.delete(hashKey(queryKey));
@@ -83,9 +89,11 @@ export function useRead<T>(
   return { value: data, error, reload: async () => void (await refetch()) };
 }
 
+export const keyOfGet = <P extends Readable>(path: P, ids: Ids<P>, query?: Query<P>) => [path, ids, query];
+
 export function useGet<P extends Readable>(path: P, ids: Ids<P>, query?: Query<P>, options?: ReadOptions) {
   const { api } = useProject();
-  return useRead([path, ids, query], () => api.get(path, ids, query), options);
+  return useRead(keyOfGet(path, ids, query), () => api.get(path, ids, query), options);
 }
 
 /** Every item of a list that is known to be short. */

@@ -4,7 +4,7 @@ import { inWorkflowOrder } from '../api/context';
 import { nullIfMissing } from '../api/failure';
 import { ProjectApi } from '../api/project-api';
 import { readEarly } from '../api/query';
-import { QUICK_OVERVIEW, readQuickOverview } from '../components/overview/use-overview';
+import { startSlowReads } from './slow-reads';
 
 export const PROJECT = ['project'];
 
@@ -18,9 +18,9 @@ export async function readProject(api: ProjectApi) {
 
 /** If the address names a project, requests it at once. The pages would ask only after the user is known. */
 export function startFirstReads(client: Client): void {
-  const [, id, page] = /^#\/projects\/([\w-]+)\/?([^?]*)/.exec(location.hash) ?? [];
+  const [, id, page = ''] = /^#\/projects\/([\w-]+)\/?(.*)/.exec(location.hash) ?? [];
   if (!id) return;
   const api = new ProjectApi(client, id);
   readEarly(id, PROJECT, readProject(api));
-  if (page === '' || page === 'overview') readEarly(id, QUICK_OVERVIEW, readQuickOverview(api));
+  startSlowReads(api, page);
 }

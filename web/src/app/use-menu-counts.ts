@@ -1,9 +1,23 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { useLatestOverview } from '../components/overview/use-overview';
+import { useProject } from '../api/context';
+import { recountOverview, useLatestOverview } from '../components/overview/use-overview';
 import { useInbox } from '../pages/inbox/use-inbox';
 import { countsByPlace } from '../rules/todo';
 import type { Counts } from './menu-model';
 import { useOpenDifferences } from './use-open-differences';
+
+/** The checks read the whole project, so a run of changes shares one recount. */
+const RECOUNT_MS = 15_000;
+
+/** Runs the checks soon, while a visible badge shows their outdated count. After a failure it tries again. */
+function useRecount(isOutdated: boolean): void {
+  const { api } = useProject();
+  useEffect(() => {
+    if (!isOutdated) return;
+    const timer = setInterval(() => document.hidden || recountOverview(api).catch(() => {}), RECOUNT_MS);
+    return () => clearInterval(timer);
+  }, [isOutdated]);
+}
 
 /** The numbers in all badges: the to-do list, and unread notices. They are read again when another `place` opens. */
 export function useMenuCounts(place: string | undefined): Counts {
@@ -14,10 +28,11 @@ export function useMenuCounts(place: string | undefined): Counts {
   const overview = useLatestOverview({ reads });
   useEffect(() => void Promise.all([inbox.reload(), reads && overview.reload()]), [place]);
   const counts = countsByPlace(overview.value?.todo ?? []);
-  // Any answer makes the checks due, and only the overview and their own page run them. Until then, the count stays.
+  // Any answer makes the checks due. Their count stays until they have run again.
   const problems = useRef<number | undefined>(undefined);
-  if (!overview.value?.steps.some(({ kind, partial }) => kind === 'checks' && partial))
-    problems.current = counts['checks'];
+  const areChecksDue = overview.value?.steps.some(({ kind, partial }) => kind === 'checks' && partial);
+  if (!areChecksDue) problems.current = counts['checks'];
+  useRecount(Boolean(reads && areChecksDue && problems.current));
   // An open query or change request usually has an unread notice too, so the two are not added.
   return {
     checks: problems.current,

@@ -105,7 +105,7 @@ export function ErrorNote({ error, children }: Children & { error: unknown }) {
   );
 }
 
-function LoadingNote() {
+export function LoadingNote() {
   const redraw = useRedraw();
   useWindowEvent('offline', redraw);
   useWindowEvent('online', redraw);

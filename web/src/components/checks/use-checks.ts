@@ -3,9 +3,11 @@ import type { ProjectApi } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { useRead } from '../../api/query';
 
-export function useChecks() {
+export const CHECKS = ['checks'];
+
+export function useChecks(enabled = true) {
   const { api } = useProject();
-  return useRead(['checks'], () => readChecks(api));
+  return useRead(CHECKS, () => readChecks(api), { enabled });
 }
 
 /** As a download, which has no time limit: the checks read the whole project. */

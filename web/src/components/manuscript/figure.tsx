@@ -1,8 +1,9 @@
 import { useState } from 'preact/hooks';
 import { count } from '../../rules/format';
+import { LoadingNote } from '../../ui/layout';
 import { sizeOf, svgUrl } from '../exports/raster';
 import { anchorOf } from './pages';
-import { altText, type Figure } from './model';
+import { altText, lacksDrawing, type Figure } from './model';
 import { Runs } from './runs';
 import { ShowButton } from './show-button';
 
@@ -27,7 +28,7 @@ export function ManuscriptFigure({ figure, isDrawnAtOnce }: { figure: Figure; is
     <figure id={anchorOf('item', figure.id)} tabIndex={-1}>
       {isDrawn ? (
         <div class="manuscript-scroll" tabIndex={0} role="group" aria-label={figure.label}>
-          <Pages figure={figure} from={0} />
+          {lacksDrawing(figure) ? <LoadingNote /> : <Pages figure={figure} from={0} />}
         </div>
       ) : (
         <ShowButton onShow={() => setAsked(true)}>

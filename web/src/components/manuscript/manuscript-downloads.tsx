@@ -7,13 +7,14 @@ import { savedName } from '../exports/downloads';
 import { IMAGE_TYPES } from '../exports/figure-files';
 import { withCorrection } from './correction';
 import { figuresArchive, wordFile, type Progress } from './downloads';
-import { figuresOf, sectionsOf, type Manuscript, type Parts } from './model';
+import { figuresOf, sectionsOf, type Parts } from './model';
 import type { Part } from './pages';
 
 type Props = {
+  /** Its figures may lack their drawings. */
   parts: Parts;
-  /** The response that `parts` was read from. */
-  source: Blob;
+  /** Loads the parts with their drawings, and the response that they were read from. */
+  readWhole: () => Promise<{ parts: Parts; source: Blob }>;
   /** Loads a part's references as RIS. A saved version has none. */
   references?: (part: Part) => Promise<Blob>;
   /** Loads an archive that has the Markdown, and both parts as one document. */
@@ -21,12 +22,15 @@ type Props = {
   versionName?: string;
 };
 
-export function ManuscriptDownloads({ parts, source, references, everything, versionName }: Props) {
+export function ManuscriptDownloads({ parts, readWhole, references, everything, versionName }: Props) {
   const [progress, setProgress] = useState<string>();
   const report: Progress = (figure, count) => setProgress(`Drawing figure ${figure} of ${count}…`);
-  const drawn = async (file: Promise<Blob>) => madeFrom(source, await file);
-  const word = (document: Manuscript) => drawn(wordFile(withCorrection(document, parts.correction), undefined, report));
-  const sections = sectionsOf(parts);
+  async function drawn(write: (whole: Parts) => Promise<Blob>) {
+    const whole = await readWhole();
+    return madeFrom(whole.source, await write(whole.parts));
+  }
+  const word = (part: Part) =>
+    drawn((whole) => wordFile(withCorrection(whole[part], whole.correction), undefined, report));
   const item = (
     icon: IconName,
     title: string,
@@ -57,13 +61,13 @@ export function ManuscriptDownloads({ parts, source, references, everything, ver
           </>
         }
       >
-        {item('paper', 'Paper', 'Word', ['Paper', 'docx'], () => word(parts.paper))}
-        {item('paper', 'Supplement', 'Word', ['Supplement', 'docx'], () => word(parts.supplement))}
+        {item('paper', 'Paper', 'Word', ['Paper', 'docx'], () => word('paper'))}
+        {item('paper', 'Supplement', 'Word', ['Supplement', 'docx'], () => word('supplement'))}
         <hr />
-        {figuresOf(sections).length > 0 &&
+        {figuresOf(sectionsOf(parts)).length > 0 &&
           IMAGE_TYPES.map((type) =>
             item('picture', 'Figures', type.toUpperCase(), [`Figures as ${type.toUpperCase()}`, 'zip'], () =>
-              drawn(figuresArchive(sections, type, report, parts.correction)),
+              drawn((whole) => figuresArchive(sectionsOf(whole), type, report, whole.correction)),
             ),
           )}
         {ris('References', 'paper')}

@@ -16,6 +16,9 @@ export const sectionsOf = ({ paper, supplement }: Parts): Section[] => [...paper
 export const figuresOf = (sections: Section[]): Figure[] =>
   sections.flatMap(({ blocks }) => blocks.flatMap(({ figure }) => figure ?? []));
 
+/** True in a draft that was read with `withFigures=false`. */
+export const lacksDrawing = ({ pages }: Figure): boolean => pages.some(({ svg }) => !svg);
+
 function runsOf({ runs = [], table, figure }: Block): Run[] {
   const parts = table ? [...[...table.head, ...table.rows].flatMap(({ cells }) => cells), ...table.footnotes] : [];
   return [...runs, ...((table ?? figure)?.caption ?? []), ...parts.flatMap((part) => part.runs)];

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useEffect, useMemo } from 'preact/hooks';
 import { useLocation } from 'wouter-preact';
 import { Icon } from '../../ui/icon';
 import { Badge } from '../../ui/layout';
@@ -8,7 +8,7 @@ import { useSectionInView } from '../../ui/section-in-view';
 import { Into } from '../../ui/slot';
 import { ManuscriptChapter } from './chapter';
 import { AnchorContext } from './jump-link';
-import { listsFindings, shownText, type Parts, type Run, type Section } from './model';
+import { figuresOf, lacksDrawing, listsFindings, shownText, type Parts, type Run, type Section } from './model';
 import { Outline } from './outline';
 import { anchorOf, chaptersOf, nextWithGap, pagesOf, sectionsOfAnchors, type Chapter } from './pages';
 
@@ -18,12 +18,14 @@ type Props = {
   gapLink?: (gap: Run, sectionId: string) => string | undefined;
   /** Only for the draft: the page that lists what is to fix, in place of that section. */
   checksLink?: string;
+  /** Only for the draft: called when the chapter that is shown has figures without their drawings. */
+  onLacksFigures?: () => void;
   /** Notes above the text. */
   children?: ComponentChildren;
 };
 
 /** The chapter with the section that `?section=` names, and the outline. `?at=` is a table, figure or reference in it. */
-export function PartsView({ parts, gapLink, checksLink, children }: Props) {
+export function PartsView({ parts, gapLink, checksLink, onLacksFigures, children }: Props) {
   const [path] = useLocation();
   const [{ section: wanted, at: anchor, ...kept }] = useQueryState();
   const isShown = (section: Section) => !checksLink || !listsFindings(section);
@@ -36,6 +38,8 @@ export function PartsView({ parts, gapLink, checksLink, children }: Props) {
     chapters.findIndex(({ sections }) => sections.some((section) => section.id === id)),
   );
   const [previous, chapter, next] = [chapters[at - 1], chapters[at], chapters[at + 1]];
+  const lacksFigures = figuresOf(chapter?.sections ?? []).some(lacksDrawing);
+  useEffect(() => void (lacksFigures && onLacksFigures?.()), [lacksFigures]);
   const headingOf = ({ section }: { section: Section }) => anchorOf('item', section.id);
   const own = pages.filter(({ section }) => chapter?.sections.includes(section));
   const inView = useSectionInView(own.map(headingOf), id && anchorOf('item', id), anchor);

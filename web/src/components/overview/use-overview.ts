@@ -28,6 +28,20 @@ export function useLatestOverview({ reads = false } = {}): Loading<Schemas['Over
 export const readCompleteOverview = async (api: ProjectApi): Promise<Schemas['Overview']> =>
   JSON.parse(await (await api.file('/overview', {}, { complete: true, review: true })).text());
 
+/** Reads the complete overview, and gives it to the menu's badges too. */
+export async function recountOverview(api: ProjectApi): Promise<Schemas['Overview']> {
+  const overview = await readCompleteOverview(api);
+  queryClient.setQueryData([api.project, LATEST_OVERVIEW], overview);
+  return overview;
+}
+
+/** The read that completes `quick`. Its value names the quick overview that it was read for. */
+export function completionOf(api: ProjectApi, quick: Schemas['Overview'] | undefined) {
+  const basis = JSON.stringify(quick);
+  const read = async () => ({ basis, overview: await readCompleteOverview(api) });
+  return { basis, key: ['complete overview', basis], read };
+}
+
 /**
  * The quick overview at once. If that is partial, the complete one replaces it when it arrives. That may run the checks
  * on the whole project, so a page that shows only some steps says with `lacksMore` whether the quick one falls short.
@@ -36,16 +50,8 @@ export function useOverview(lacksMore = (_quick: Schemas['Overview']) => true): 
   const { api } = useProject();
   const quick = useRead(QUICK_OVERVIEW, () => readQuickOverview(api), { refetchInterval: REFRESH_MS });
   const isPartial = quick.value?.complete === false && lacksMore(quick.value);
-  const basis = JSON.stringify(quick.value);
-  const complete = useRead(
-    ['complete overview', basis],
-    async () => ({ basis, overview: await readCompleteOverview(api) }),
-    {
-      enabled: isPartial,
-      refetchInterval: REFRESH_MS,
-      meta: { isSnapshot: true },
-    },
-  );
+  const { basis, key, read } = completionOf(api, quick.value);
+  const complete = useRead(key, read, { enabled: isPartial, refetchInterval: REFRESH_MS, meta: { isSnapshot: true } });
   const checked = isPartial && complete.value?.basis === basis ? complete.value?.overview : undefined;
   const latest = checked ?? quick.value;
   useLayoutEffect(() => void (latest && queryClient.setQueryData([api.project, LATEST_OVERVIEW], latest)), [latest]);

@@ -21,10 +21,23 @@ async function readFiles(api: ProjectApi, study: string, withLinked: boolean): P
 const distinct = (files: ReadableFile[]) =>
   files.filter((file, at) => files.findIndex(({ sha256 }) => sha256 === file.sha256) === at);
 
+/** The parts of a workspace appear one after another, and share one read. */
+const FRESH_MS = 5000;
+
+export const readableFilesKey = (study: string | undefined, withLinked: boolean) => [
+  'readable files',
+  study,
+  withLinked,
+];
+
 /** The study's own files first, and the same bytes once. */
+export const readReadableFiles = (api: ProjectApi, study: string, withLinked: boolean) =>
+  readFiles(api, study, withLinked).then(distinct);
+
 export function useReadableFiles(study: string | undefined, withLinked: boolean) {
   const { api } = useProject();
-  return useRead(['readable files', study, withLinked], () => readFiles(api, study!, withLinked).then(distinct), {
+  return useRead(readableFilesKey(study, withLinked), () => readReadableFiles(api, study!, withLinked), {
+    staleTime: FRESH_MS,
     enabled: study !== undefined,
   });
 }

@@ -1,15 +1,11 @@
-import { useProject } from '../../api/context';
-import { useLoad } from '../../ui/hooks';
-import { isPdf } from '../full-texts/transfer';
+import { useEffect } from 'preact/hooks';
 import { useStudy } from '../study/study-link';
-import { loadPdfBundle } from './load';
+import { startViewerFor } from './load';
+import { useReadableFiles } from './use-readable-files';
 
-/** The study of a page that opens on its paper. The viewer starts meanwhile, and its pane reports any failure. */
+/** The study of a page that opens on its paper. The viewer starts meanwhile. */
 export function useWorkspaceStudy(study: string) {
-  const { api } = useProject();
-  useLoad(async () => {
-    const { items } = await api.get('/studies/{study}/files', { study });
-    if (items.some(isPdf)) await loadPdfBundle();
-  }, [study]);
+  const files = useReadableFiles(study, true).value;
+  useEffect(() => files && startViewerFor(files), [files]);
   return useStudy(study);
 }

@@ -1,5 +1,6 @@
 import { useEffect } from 'preact/hooks';
 import { useGet } from '../../api/query';
+import { useChecks } from '../../components/checks/use-checks';
 import { useGradeSummary } from '../../components/grade/use-summary';
 import { useLatestOverview } from '../../components/overview/use-overview';
 import { conclusionsOf } from '../../rules/conclusions';
@@ -15,17 +16,24 @@ import { SynthesisView } from './syntheses/synthesis-view';
 export function AnalysesPage({ id }: { id?: string }) {
   const list = useGet('/analyses', {});
   const others = useGet('/syntheses', {});
-  const hasRatings = useGet('/grade-tables', {}).value?.items.length;
+  const tables = useGet('/grade-tables', {});
+  const hasRatings = tables.value?.items.length;
+  const shown = list.value?.items.find((each) => !id || each.id === id);
   const summary = useGradeSummary(Boolean(hasRatings));
+  // The server makes one report at a time. The checks come last, and run while the plot is drawn.
+  const checks = useChecks(Boolean(shown && (tables.value ?? tables.error)));
   // The page stays mounted from one analysis to the next.
   useEffect(
-    () => void (list.value && Promise.all([list.reload(), others.reload(), hasRatings && summary.reload()])),
+    () =>
+      void (
+        list.value &&
+        Promise.all([list.reload(), others.reload(), hasRatings && summary.reload(), shown && checks.reload()])
+      ),
     [id],
   );
   const conclusions = conclusionsOf(hasRatings ? summary.value : undefined);
   const syntheses = others.value?.items ?? [];
   const isScoping = useLatestOverview().value?.review?.kind === 'scoping';
-  const shown = list.value?.items.find((each) => !id || each.id === id);
   const synthesis = shown ? undefined : syntheses.find((each) => !id || each.id === id);
   const pools = Boolean(list.value?.items[0]);
   return (
@@ -56,7 +64,13 @@ export function AnalysesPage({ id }: { id?: string }) {
               </Loaded>
             )}
             {shown && (
-              <ResultView key={shown.id} analysis={shown} sorting={value.sorting} conclusions={conclusions}>
+              <ResultView
+                key={shown.id}
+                analysis={shown}
+                sorting={value.sorting}
+                conclusions={conclusions}
+                checks={checks.value}
+              >
                 <NotPooled />
               </ResultView>
             )}

@@ -9,6 +9,7 @@ import { withheldText } from '../../rules/blinding';
 import { Dropdown } from '../../ui/dropdown';
 import { Icon } from '../../ui/icon';
 import { Loaded, Note, PageTitle } from '../../ui/layout';
+import { useQueryState } from '../../ui/location';
 import { SideLoading } from '../../ui/slot';
 import { gapLink } from './gap-links';
 
@@ -16,7 +17,9 @@ export function ManuscriptPage() {
   const project = useProject();
   const { api, link, hasRole, archived } = project;
   const asOf = useAsOf();
-  const draft = useDraft(asOf);
+  const [{ section }] = useQueryState();
+  // A link to a section may lead to figures, and the manuscript should not be written twice for it.
+  const draft = useDraft(asOf, Boolean(section));
   const day = (
     <Dropdown
       kind="quiet"
@@ -47,7 +50,7 @@ export function ManuscriptPage() {
         {shown.value && (
           <ManuscriptDownloads
             parts={shown.value.parts}
-            source={shown.value.source}
+            readWhole={draft.readWhole}
             references={(part) => api.file('/exports/manuscript.ris', {}, { asOf, part })}
             everything={() => api.file('/exports/paper.zip', {}, { asOf }).then(completeArchive)}
           />
@@ -58,6 +61,7 @@ export function ManuscriptPage() {
         {({ parts, withheld }) => (
           <PartsView
             parts={parts}
+            onLacksFigures={draft.wantFigures}
             checksLink={link('checks')}
             gapLink={(gap, section) => gapLink(project, gap, section)}
           >

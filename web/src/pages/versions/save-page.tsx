@@ -1,11 +1,10 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
-import { ChecksNote } from '../../components/checks/checks-note';
 import { FlowScope, useAsOf } from '../../components/prisma/flow-scope';
 import { Field, Form, textOf } from '../../ui/controls';
 import { useNavigate } from '../../ui/hooks';
 import { Card, Note, Page } from '../../ui/layout';
-import { OpenGaps } from './open-gaps';
+import { Readiness } from './readiness';
 import { RECOMPUTED } from './wording';
 
 export function SaveVersionPage() {
@@ -30,14 +29,7 @@ export function SaveVersionPage() {
       title="Save a version"
       lead="A version keeps the included studies, the PRISMA diagram, the analyses, the summary of findings and the manuscript."
     >
-      {asOf ? (
-        <Note tone="warn">{RECOMPUTED}</Note>
-      ) : (
-        <>
-          <ChecksNote />
-          <OpenGaps />
-        </>
-      )}
+      {asOf ? <Note tone="warn">{RECOMPUTED}</Note> : <Readiness />}
       <Card>
         <p>
           A version keeps the reasons that the manuscript prints, as they were typed. Check that they name nobody:

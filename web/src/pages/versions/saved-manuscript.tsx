@@ -46,7 +46,7 @@ export function SavedManuscript({ version, name }: { version: string; name: stri
           <div class="row tight manuscript-tools">
             <ManuscriptDownloads
               parts={parts}
-              source={source}
+              readWhole={() => Promise.resolve({ parts, source })}
               versionName={name}
               everything={() => everything(parts)}
             />

@@ -1,12 +1,14 @@
+import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../../api/context';
-import { useChecks } from '../../../components/checks/use-checks';
 import { isAboutNumber } from '../../../rules/findings';
 import { count } from '../../../rules/format';
 
+type Props = { checks?: Schemas['ReviewChecks']; form: string; studies: string[] };
+
 /** Leads to the open findings about the numbers of these studies. */
-export function DoubtfulNumbers({ form, studies }: { form: string; studies: string[] }) {
+export function DoubtfulNumbers({ checks, form, studies }: Props) {
   const { link } = useProject();
-  const doubted = (useChecks().value?.findings ?? [])
+  const doubted = (checks?.findings ?? [])
     .filter((finding) => isAboutNumber(finding) && !finding.accepted && finding.formId === form)
     .flatMap((finding) => finding.studies.filter(({ id }) => studies.includes(id)));
   const { size } = new Set(doubted.map(({ id }) => id));

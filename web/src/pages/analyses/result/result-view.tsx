@@ -1,3 +1,4 @@
+import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
 import { useProject } from '../../../api/context';
 import { useGet } from '../../../api/query';
@@ -28,11 +29,12 @@ type Props = {
   analysis: Analysis;
   sorting: Sorting;
   conclusions: Conclusion[];
+  checks?: Schemas['ReviewChecks'];
   /** Follows the studies. */
   children: ComponentChildren;
 };
 
-export function ResultView({ analysis, sorting, conclusions, children }: Props) {
+export function ResultView({ analysis, sorting, conclusions, checks, children }: Props) {
   const { api, link, archived } = useProject();
   const navigate = useNavigate();
   const { id, version, definition } = analysis;
@@ -90,7 +92,7 @@ export function ResultView({ analysis, sorting, conclusions, children }: Props) 
         <Loaded from={result}>
           {(value) => (
             <>
-              <Summary result={value} conclusion={conclusion} />
+              <Summary result={value} conclusion={conclusion} checks={checks} />
               <DoubtsNote result={value} />
               <CriticalRiskNote result={value} />
               <UnclearNames result={value} />

@@ -1,3 +1,4 @@
+import type { Schemas } from '@evidenced/client';
 import { DisputesNote } from '../../../components/disputes/disputes-note';
 import { Headline } from '../../../components/grade/headline';
 import type { Conclusion } from '../../../rules/conclusions';
@@ -7,7 +8,9 @@ import { DoubtfulNumbers } from './doubtful-numbers';
 import { OverlapNote } from './overlap-note';
 import type { Result } from './use-result';
 
-export function Summary({ result, conclusion }: { result: Result; conclusion?: Conclusion }) {
+type Props = { result: Result; conclusion?: Conclusion; checks?: Schemas['ReviewChecks'] };
+
+export function Summary({ result, conclusion, checks }: Props) {
   const { analysis, rows, studies, warning, cautions } = result;
   const { definition } = analysis;
   const waiting = studies.filter(({ needsAttention }) => needsAttention);
@@ -15,7 +18,7 @@ export function Summary({ result, conclusion }: { result: Result; conclusion?: C
     <>
       <Headline result={result} conclusion={conclusion}>
         {conclusion?.absolute && <span class="muted">{conclusion.absolute[0]}</span>}
-        <DoubtfulNumbers form={definition.formId} studies={rows.map(({ studyId }) => studyId)} />
+        <DoubtfulNumbers checks={checks} form={definition.formId} studies={rows.map(({ studyId }) => studyId)} />
         {waiting[0] && (
           <button type="button" class="badge warn" onClick={() => document.getElementById(waiting[0]!.id)?.focus()}>
             {count(waiting.length, 'study needs', 'studies need')} your attention
