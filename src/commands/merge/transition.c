@@ -80,32 +80,6 @@ static void read_aliases(struct evd_call *call, struct evd_merge *merge) {
     evd_reader_fetch(call);
 }
 
-/* A merge may have taken them out of the primary's summary, but its outcome history names each as a cause. */
-static void read_own_withdrawals(struct evd_call *call, struct evd_merge *merge, evd_uuid profile) {
-    const size_t count = (size_t)evd_screening_find(merge->primary, profile)->outcome_seq;
-    const struct evd_outcome_version **versions =
-        EVD_NEW_ARRAY(merge->arena, const struct evd_outcome_version *, count);
-    const struct evd_decision **causes = EVD_NEW_ARRAY(merge->arena, const struct evd_decision *, count);
-    for (size_t i = 0; i < count; i++)
-        EVD_WANT(call, OUTCOME_VERSION, evd_made_id("outcomeVersion", merge->primary->base.id, profile, count - i),
-                 &versions[i]);
-    evd_reader_fetch(call);
-    for (size_t i = 0; i < count; i++)
-        if (versions[i] != NULL) EVD_WANT(call, DECISION, versions[i]->decision, &causes[i]);
-    evd_reader_fetch(call);
-    for (size_t i = 0; i < count; i++)
-        if (causes[i] != NULL && causes[i]->withdrawn && evd_decision_is_vote(causes[i]) &&
-            evd_uuid_equal(causes[i]->study, merge->primary->base.id))
-            *EVD_LIST_APPEND(merge->arena, merge->own_withdrawals) = causes[i];
-}
-
-static void split_off(struct evd_call *call, struct evd_merge *merge) {
-    const struct evd_canonical_summary *summary = evd_summary_of(merge->duplicate);
-    for (size_t i = 0; i < summary->profiles.count; i++)
-        read_own_withdrawals(call, merge, summary->profiles.items[i].profile);
-    evd_merge_reverse(merge);
-}
-
 /* Refusals. */
 
 /* One of `forms` that is not among `others`, or nil. */
@@ -357,7 +331,7 @@ static struct evd_outcome prepare(struct evd_call *call, struct evd_transition *
     if (outcome.code != EVD_OK || transition->count == 1) return outcome;
     merge->primary = transition->updates[1].study;
     read_aliases(call, merge);
-    if (transition->order.kind.value == EVD_STUDY_SPLIT) split_off(call, merge);
+    if (transition->order.kind.value == EVD_STUDY_SPLIT) evd_merge_reverse(merge);
     /* A split shrinks the primary, but chooses again among the sessions of all its remaining aliases. */
     if (merge->resolutions.count > MAX_RESOLUTIONS)
         return evd_size_exceeded(merge->arena, MAX_RESOLUTIONS, "competing sessions on the remaining duplicates");

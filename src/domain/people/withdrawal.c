@@ -63,7 +63,8 @@ void evd_withdrawal_apply(struct evd_study *study, const struct evd_profile *pro
     }
     for (size_t i = study->superseded_votes.count; i-- > 0;) {
         const struct evd_superseded_vote *old = &study->superseded_votes.items[i];
-        if (evd_uuid_equal(old->profile, profile->base.id) && evd_uuid_equal(old->vote->reviewer, member))
+        if (evd_uuid_equal(old->profile, profile->base.id) && evd_uuid_equal(old->vote->reviewer, member) &&
+            !old->vote->cancels)
             EVD_LIST_PUT(arena, study->superseded_votes, old, NULL);
     }
     evd_screening_apply(study, profile, withdrawal, arena);

@@ -108,6 +108,11 @@ static void offer_vote(struct evd_merge *merge, struct evd_profile_summary *entr
     list[0] = loser;
 }
 
+static bool is_superseded_of(const struct evd_superseded_vote *old, const struct evd_profile_summary *entry,
+                             evd_uuid reviewer) {
+    return evd_uuid_equal(old->profile, entry->profile) && evd_uuid_equal(old->vote->reviewer, reviewer);
+}
+
 static void withdraw_vote(const struct evd_merge *merge, struct evd_profile_summary *entry,
                           const struct evd_vote *vote) {
     struct evd_study *primary = merge->primary;
@@ -115,8 +120,7 @@ static void withdraw_vote(const struct evd_merge *merge, struct evd_profile_summ
     bool counts = is_same_vote(current, vote);
     for (size_t i = primary->superseded_votes.count; successor == NULL && i-- > 0;) {
         const struct evd_superseded_vote *old = &primary->superseded_votes.items[i];
-        if (!evd_uuid_equal(old->profile, entry->profile) || !evd_uuid_equal(old->vote->reviewer, vote->reviewer))
-            continue;
+        if (!is_superseded_of(old, entry, vote->reviewer) || old->vote->cancels) continue;
         if (!counts && !is_same_vote(old->vote, vote)) continue;
         successor = old->vote;
         EVD_LIST_PUT(merge->arena, primary->superseded_votes, old, NULL);
@@ -124,27 +128,46 @@ static void withdraw_vote(const struct evd_merge *merge, struct evd_profile_summ
     if (counts) EVD_LIST_PUT(merge->arena, entry->votes, current, successor);
 }
 
-/* A withdrawal says that its author has taken part, and may stay rated. One that cancelled a vote says neither. */
+/*
+ * A withdrawal says that its author has taken part, and may stay rated. One that cancelled a vote says neither, so it
+ * gives way. It waits for a split among the superseded votes, because its decision lacks what a recheck added.
+ */
 static void offer_withdrawal(const struct evd_merge *merge, struct evd_profile_summary *entry,
                              const struct evd_vote *withdrawal) {
     if (evd_screening_vote(entry, withdrawal->reviewer) != NULL) return;
     const struct evd_vote *current = evd_screening_withdrawal(entry, withdrawal->reviewer);
-    if (current == NULL || (current->cancels && !withdrawal->cancels))
-        EVD_LIST_PUT(merge->arena, entry->withdrawals, current, withdrawal);
+    if (current != NULL && (!current->cancels || withdrawal->cancels)) return;
+    if (current != NULL) {
+        const struct evd_superseded_vote displaced = {.profile = entry->profile,
+                                                      .vote = evd_arena_copy(merge->arena, current, sizeof *current)};
+        EVD_LIST_PUT(merge->arena, merge->primary->superseded_votes, NULL, &displaced);
+    }
+    EVD_LIST_PUT(merge->arena, entry->withdrawals, current, withdrawal);
 }
 
-/*
- * Her withdrawal on the duplicate may have displaced one on the primary. That, or her vote there, may have kept out one
- * on an alias that remains.
- */
-static void restore_withdrawal(const struct evd_merge *merge, struct evd_profile_summary *entry, evd_uuid reviewer) {
-    for (size_t i = 0; i < merge->own_withdrawals.count; i++) {
-        const struct evd_decision *own = merge->own_withdrawals.items[i];
-        if (!evd_uuid_equal(own->profile, entry->profile) || !evd_uuid_equal(own->author, reviewer)) continue;
-        const struct evd_vote withdrawal = evd_vote_of(own);
-        offer_withdrawal(merge, entry, &withdrawal);
-        break;
+/* NULL if no withdrawal of hers has given way. */
+static const struct evd_superseded_vote *find_displaced(const struct evd_study *primary,
+                                                        const struct evd_profile_summary *entry, evd_uuid reviewer) {
+    for (size_t i = primary->superseded_votes.count; i-- > 0;) {
+        const struct evd_superseded_vote *old = &primary->superseded_votes.items[i];
+        if (is_superseded_of(old, entry, reviewer) && old->vote->cancels) return old;
     }
+    return NULL;
+}
+
+/* A withdrawal leaves with its duplicate. One that it displaced returns. */
+static void remove_withdrawal(const struct evd_merge *merge, struct evd_profile_summary *entry,
+                              const struct evd_vote *leaving) {
+    const struct evd_vote *current = evd_screening_withdrawal(entry, leaving->reviewer);
+    const struct evd_superseded_vote *displaced = find_displaced(merge->primary, entry, leaving->reviewer);
+    const bool is_current = is_same_vote(current, leaving);
+    if (is_current) EVD_LIST_PUT(merge->arena, entry->withdrawals, current, displaced == NULL ? NULL : displaced->vote);
+    if (displaced != NULL && (is_current || is_same_vote(displaced->vote, leaving)))
+        EVD_LIST_PUT(merge->arena, merge->primary->superseded_votes, displaced, NULL);
+}
+
+/* Her vote or withdrawal on the duplicate may have kept out a withdrawal on an alias that remains. */
+static void restore_withdrawal(const struct evd_merge *merge, struct evd_profile_summary *entry, evd_uuid reviewer) {
     for (size_t i = 0; merge->carries_withdrawals && i < merge->alias_count; i++) {
         const struct evd_study *alias = merge->aliases[i];
         if (alias == NULL || !evd_uuids_contain(merge->primary->aliases, alias->base.id)) continue;
@@ -208,7 +231,8 @@ static struct evd_merge_conflict *conflict_after_split(const struct evd_merge *m
     for (size_t i = 0; i < rest->votes.count; i++)
         voted[rest->votes.items[i].verdict.value] = true;
     for (size_t i = 0; i < primary->superseded_votes.count; i++)
-        if (evd_uuid_equal(primary->superseded_votes.items[i].profile, profile->base.id))
+        if (evd_uuid_equal(primary->superseded_votes.items[i].profile, profile->base.id) &&
+            !primary->superseded_votes.items[i].vote->cancels)
             voted[primary->superseded_votes.items[i].vote->verdict.value] = true;
     bool lasts = conflict.duplicates.count > 0 && voted[EVD_VERDICT_INCLUDE] && voted[EVD_VERDICT_EXCLUDE];
     return lasts ? evd_arena_copy(merge->arena, &conflict, sizeof conflict) : NULL;
@@ -239,10 +263,8 @@ static void split_screening(const struct evd_merge *merge, const struct evd_prof
         restore_withdrawal(merge, &entry, from->votes.items[i].reviewer);
     }
     for (size_t i = 0; i < from->withdrawals.count; i++) {
-        const struct evd_vote *leaving = &from->withdrawals.items[i],
-                              *current = evd_screening_withdrawal(&entry, leaving->reviewer);
-        if (is_same_vote(current, leaving)) EVD_LIST_PUT(merge->arena, entry.withdrawals, current, NULL);
-        restore_withdrawal(merge, &entry, leaving->reviewer);
+        remove_withdrawal(merge, &entry, &from->withdrawals.items[i]);
+        restore_withdrawal(merge, &entry, from->withdrawals.items[i].reviewer);
     }
     const struct evd_merge_conflict *conflict = entry.merge_conflict;
     entry.merge_conflict = conflict_after_split(merge, &entry, profile);

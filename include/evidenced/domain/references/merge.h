@@ -28,10 +28,6 @@ struct evd_merge {
     bool is_primary_assessed, is_duplicate_assessed; /* it has work that needs the full text */
     bool carries_withdrawals; /* from EVD_LEVEL_SAFE_DEFAULTS, because an older daemon's split would leave them */
     struct {
-        const struct evd_decision **items;
-        size_t count;
-    } own_withdrawals; /* for a split: those made on the primary itself, each profile's newest first */
-    struct {
         struct evd_merge_resolution *items;
         size_t count;
     } resolutions; /* output */

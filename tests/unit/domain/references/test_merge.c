@@ -139,6 +139,8 @@ START_TEST(an_undone_vote_counts_as_taking_part_in_the_primary_until_the_split) 
             SPLIT(1);
             entry = evd_screening_find(studies, profile.base.id);
             ck_assert(evd_screening_took_part(entry, (evd_uuid){{1}}) == (own == RATED));
+            ck_assert_uint_eq(entry->withdrawals.count, own != NONE);
+            ck_assert_uint_eq(studies->superseded_votes.count, 0);
         }
     evd_arena_done(&arena);
 }
@@ -160,6 +162,43 @@ START_TEST(her_vote_on_a_duplicate_leaves_an_undone_one_whole_but_unrated_until_
     SPLIT(1);
     entry = evd_screening_find(studies, profile.base.id);
     ck_assert_int_eq(evd_screening_rated(entry, reviewer)->recheck_seq, 2);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(a_split_returns_a_displaced_cancelled_vote_with_its_recheck) {
+    struct evd_study studies[] = THREE_STUDIES;
+    evd_arena_init(&arena, EVD_MIB);
+    agreement.mode = evd_name_of(EVD_AGREEMENT_DUAL);
+    undo(&studies[0], true);
+    evd_screening_find(studies, profile.base.id)->withdrawals.items[0].recheck_seq = 2;
+    undo(&studies[1], false);
+    vote(&studies[2], "i");
+    MERGE(1);
+    MERGE(2);
+    SPLIT(2);
+    ck_assert_uint_eq(evd_screening_find(studies, profile.base.id)->votes.count, 0);
+    SPLIT(1);
+    const struct evd_profile_summary *entry = evd_screening_find(studies, profile.base.id);
+    ck_assert_uint_eq(entry->withdrawals.count, 1);
+    ck_assert(entry->withdrawals.items[0].cancels);
+    ck_assert_int_eq(entry->withdrawals.items[0].recheck_seq, 2);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(a_displaced_cancelled_vote_leaves_with_its_duplicate) {
+    struct evd_study studies[] = THREE_STUDIES;
+    evd_arena_init(&arena, EVD_MIB);
+    agreement.mode = evd_name_of(EVD_AGREEMENT_DUAL);
+    undo(&studies[1], true);
+    undo(&studies[2], false);
+    MERGE(1);
+    MERGE(2);
+    SPLIT(1);
+    SPLIT(2);
+    ck_assert_uint_eq(evd_screening_find(studies, profile.base.id)->withdrawals.count, 0);
+    ck_assert_uint_eq(studies->superseded_votes.count, 0);
     evd_arena_done(&arena);
 }
 END_TEST
@@ -234,5 +273,7 @@ EVD_TEST_MAIN("domain: merge", opposite_outcomes_become_a_conflict_until_the_spl
               an_undone_vote_counts_as_taking_part_in_the_primary_until_the_split,
               her_vote_on_a_duplicate_leaves_an_undone_one_whole_but_unrated_until_the_split,
               a_split_leaves_the_undone_vote_of_another_duplicate,
+              a_split_returns_a_displaced_cancelled_vote_with_its_recheck,
+              a_displaced_cancelled_vote_leaves_with_its_duplicate,
               a_primary_takes_the_further_retrieval_status_until_the_split,
               a_split_takes_back_only_what_nobody_changed_and_no_other_alias_has)
