@@ -6,7 +6,7 @@
  *
  * A look is a read of that status: the GET of the operation's URL, run for the same caller.
  *
- *   done ► register ► look ─ settled, or not found ──────────► respond
+ *   done ► register ► look ─ settled, or refused for good ───► respond
  *             ▲        │ not yet                                  ▲
  *             │        ▼                                          │
  *             │     (parked) ► the wait is over ► look once more ─┘
@@ -188,8 +188,9 @@ static void end_pause(struct evd_edge_request *request) {
 
 static void looked(struct evd_edge_request *request) {
     int expected = EVD_EDGE_LOOKING;
-    const bool is_gone = request->look->outcome.code == EVD_NOT_FOUND; /* with its project, or the membership */
-    if (is_settled(request) || is_gone || request->is_last_look) {
+    const struct evd_outcome *outcome = &request->look->outcome;
+    const bool is_refused = outcome->code != EVD_OK && !evd_outcome_is_retryable(outcome); /* so is every later look */
+    if (is_settled(request) || is_refused || request->is_last_look) {
         evd_operations_cancel(request->edge->options.operations, &request->waiter);
         evd_edge_leave_with(request, waited_reply);
         return;

@@ -191,7 +191,10 @@ unsigned evd_edge_operation_reads(void) {
 static struct evd_outcome operation_refuse(struct evd_call *call) {
     (void)call;
     atomic_fetch_add(&operation_reads, 1);
-    return atomic_load(&operations_stand) == EDGE_OPERATIONS_HIDDEN ? evd_outcome_of(EVD_NOT_FOUND) : evd_ok();
+    const int stand = atomic_load(&operations_stand);
+    if (stand == EDGE_OPERATIONS_FORBIDDEN) return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("Not with your roles."));
+    if (stand == EDGE_OPERATIONS_BUSY) return evd_outcome_of(EVD_BUSY);
+    return stand == EDGE_OPERATIONS_HIDDEN ? evd_outcome_of(EVD_NOT_FOUND) : evd_ok();
 }
 
 static void operation_derive(struct evd_call *call) {

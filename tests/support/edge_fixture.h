@@ -93,7 +93,13 @@ void evd_edge_fixture_token(const struct evd_edge_fixture *fixture, const char *
 /** Wait until so many calls are held by `hold`. */
 void evd_edge_fixture_await_held(unsigned count);
 
-enum evd_edge_stand { EDGE_OPERATIONS_UNDER_WAY, EDGE_OPERATIONS_SETTLED, EDGE_OPERATIONS_HIDDEN };
+enum evd_edge_stand {
+    EDGE_OPERATIONS_UNDER_WAY,
+    EDGE_OPERATIONS_SETTLED,
+    EDGE_OPERATIONS_HIDDEN,
+    EDGE_OPERATIONS_FORBIDDEN,
+    EDGE_OPERATIONS_BUSY
+};
 
 /** How operations stand from now on; nobody who waits is told. At first they are under way. */
 void evd_edge_operations_stand(enum evd_edge_stand stand);

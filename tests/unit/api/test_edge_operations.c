@@ -204,6 +204,23 @@ START_TEST(an_operation_that_another_daemon_ends_is_seen_soon) {
 }
 END_TEST
 
+START_TEST(a_refused_look_ends_the_wait_unless_it_is_retryable) {
+    struct evd_raw_client client;
+    evd_edge_fixture_open(&fixture, 2, 16);
+    begin_wait(&client, false);
+    evd_edge_operations_stand(EDGE_OPERATIONS_BUSY);
+    pass(3 * TICK_MS);
+    ck_assert_uint_eq(evd_operations_waiting(fixture.operations), 1);
+    evd_edge_operations_stand(EDGE_OPERATIONS_FORBIDDEN);
+    pass(TICK_MS);
+    ck_assert_uint_eq(evd_operations_waiting(fixture.operations), 0);
+    ck_assert(evd_raw_receive(&client, true, &response));
+    ck_assert_int_eq(response.status, 202);
+    evd_raw_close(&client);
+    evd_edge_fixture_close(&fixture);
+}
+END_TEST
+
 START_TEST(the_longest_wait_reads_the_operation_at_most_45_times) {
     struct evd_raw_client client;
     evd_edge_fixture_open(&fixture, 2, 16);
@@ -409,6 +426,7 @@ EVD_TEST_MAIN("http: edge, operations", an_operation_is_accepted_with_its_addres
               who_prefers_to_wait_is_answered_when_the_operation_is_settled,
               who_waits_in_vain_gets_the_operation_as_it_stands_then, what_is_settled_already_is_not_waited_for,
               an_operation_that_another_daemon_ends_is_seen_soon, the_longest_wait_reads_the_operation_at_most_45_times,
+              a_refused_look_ends_the_wait_unless_it_is_retryable,
               a_wait_ends_when_another_daemon_deletes_the_operation, a_preference_is_capped_or_when_it_is_none_ignored,
               those_who_wait_take_no_worker_and_no_room_in_the_spool_but_a_place_in_flight,
               a_daemon_that_ends_lets_nobody_wait, who_may_not_look_any_more_still_learns_that_it_was_accepted,
