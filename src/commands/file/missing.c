@@ -44,7 +44,10 @@ static bool alias_has_report(struct evd_call *call, const struct evd_study *stud
     return false;
 }
 
-/* The pieces of an export share one. So it may lack a study that a publication includes after it has begun. */
+/*
+ * The pieces of an export share one. This export has no cut: it lists every study that needs a full text throughout the
+ * download. One that a vote or a publication includes meanwhile may be absent, as it may lie behind the cursor anyway.
+ */
 static struct evd_scan inclusion_scan(struct evd_call *call) {
     if (!call->command->streamed) return evd_inclusion_scan(call);
     if (call->stream.carried == NULL) {
