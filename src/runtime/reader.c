@@ -2,8 +2,11 @@
 
 #include "evidenced/base/limits.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/records/list.h"
+#include "evidenced/runtime/across_projects.h"
 #include "evidenced/runtime/copy.h"
 #include "evidenced/store/audit.h"
+#include "evidenced/store/projects.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -265,6 +268,19 @@ void evd_reader_scope_end(struct evd_call *call, const struct evd_reader_scope *
     evd_reads_end(call);
     call->reads = scope->outer;
     evd_arena_rewind(evd_call_arena(call), scope->mark);
+}
+
+struct evd_uuids evd_reader_find_projects(struct evd_call *call, enum evd_index_number index) {
+    struct evd_project_search search = {.index = evd_index_of(index)};
+    struct evd_uuids projects = {0};
+    assert(call->command->outside && call->reads->admitted);
+    for (struct evd_project_ids page = {0}; !page.is_last;) {
+        const struct evd_store_result result = evd_txn_find_projects(call->reads->txn, &search, &page);
+        if (result.status != EVD_STORE_OK) evd_attempt_settle_store(call, result.status);
+        for (size_t i = 0; i < page.count; i++)
+            search.after = *EVD_LIST_APPEND(evd_call_arena(call), projects) = page.items[i];
+    }
+    return projects;
 }
 
 void evd_reader_audit_indexes(struct evd_call *call, struct evd_index_audit *audit) {

@@ -4,6 +4,7 @@
 #include "evidenced/records/bounds.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/across_projects.h"
 #include "evidenced/runtime/copy.h"
 #include "runtime/private.h"
 
@@ -120,8 +121,7 @@ size_t evd_writes_erase(struct evd_call *call, evd_collection in, size_t limit, 
     return count;
 }
 
-void evd_writes_replace(struct evd_call *call, const struct evd_type *type, struct evd_record *record) {
-    struct evd_key key = key_of(call, type, record);
+static void replace(struct evd_call *call, struct evd_key key, const struct evd_type *type, struct evd_record *record) {
     const struct evd_read_entry *read = evd_reads_find(call->reads, key);
     assert(read != NULL && read->image.size_bytes > 0); /* only what was read can be replaced */
     guard_order(call, read);
@@ -132,6 +132,15 @@ void evd_writes_replace(struct evd_call *call, const struct evd_type *type, stru
     struct evd_image after = encode(call, type, record);
     add(call,
         (struct evd_write){.kind = EVD_REPLACE, .key = key, .before = read->image, .after = after, .was_read = true});
+}
+
+void evd_writes_replace(struct evd_call *call, const struct evd_type *type, struct evd_record *record) {
+    replace(call, key_of(call, type, record), type, record);
+}
+
+void evd_writes_replace_across(struct evd_call *call, const struct evd_type *type, struct evd_record *record) {
+    assert(call->command->outside && type->in != EVD_IN_STUDY);
+    replace(call, (struct evd_key){.project = record->project_id, .id = record->id, .in = type->in}, type, record);
 }
 
 void evd_writes_record_step(struct evd_call *call, const char *name, evd_uuid step_id, evd_uuid actor) {

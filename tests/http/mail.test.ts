@@ -278,6 +278,37 @@ test('an invitation is mailed once, and its address is kept only while it is ope
   assert.doesNotMatch((await review.admin.get(`${review.path}/audit-log`)).text, /example\.org/);
 });
 
+test('an erasure clears her address from the open invitations of every project, and they still work', async (context) => {
+  const { daemon, review, ada, prefer } = await setUp(context, {
+    ...server.options,
+    'console-url': 'https://example.org/',
+  });
+  const other = await Review.create(daemon);
+  const secret = randomUUID();
+  async function mail(from: Review, request: object) {
+    await body(invite(from, request));
+    await received();
+  }
+  const addresses = async ({ admin, path }: Review) =>
+    (await body(admin.get(`${path}/invitations`))).items.flatMap(({ address }: { address?: string }) => address ?? []);
+  await mail(review, { address: 'ada@example.org' });
+  await mail(review, { address: 'ben@example.org' });
+  await mail(other, { address: 'Ada@Example.org', secret });
+  await mail(other, { address: 'cy@example.org' });
+
+  await body(prefer({ email: 'ada@example.org' }));
+  await body(asOperator(daemon, 'DELETE', `/v1/people/${ada.id}`));
+  assert.deepEqual([await addresses(review), await addresses(other)], [['ben@example.org'], ['cy@example.org']]);
+  await body(new Caller(daemon).post(`${other.path}/join`, { secret }));
+
+  const ben = new Caller(daemon);
+  const token = withClaims(daemon, ben.token, { email: 'ben@example.org' });
+  assert.equal((await ben.ask('DELETE', `/v1/people/${ada.id}`, { token })).status, 404);
+  assert.deepEqual(await addresses(review), ['ben@example.org']);
+  await body(ben.ask('DELETE', `/v1/people/${ben.id}`, { token }));
+  assert.deepEqual([await addresses(review), await addresses(other)], [[], ['cy@example.org']]);
+});
+
 test('an invitation is not mailed to a bad address, without the console’s URL, or in bulk', async (context) => {
   const address = 'ben@example.org';
   const unaware = await setUp(context, server.options);

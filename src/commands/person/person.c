@@ -1,5 +1,7 @@
 /* A person's name, mail preference and erasure. None uses the ledger, whose receipts could not be erased. */
 #include "commands/person/account.h"
+#include "commands/person/invited_addresses.h"
+#include "evidenced/base/array.h"
 #include "evidenced/domain/people/notice.h"
 #include "evidenced/records/list.h"
 
@@ -117,6 +119,7 @@ struct erasure {
     const struct evd_address_owner *address_owner;
     const struct evd_name_owner *name_owner;
     const struct evd_person **aliases;
+    struct evd_invitations invitations;    /* that hold one of their addresses */
     bool gives_up_server;                  /* a server administrator erases themselves */
     const struct evd_account *other_admin; /* then: one who remains, or NULL */
 };
@@ -133,6 +136,20 @@ static const struct evd_account *other_admin_read(struct evd_call *call) {
     return NULL;
 }
 
+/* Anybody can claim an unconfirmed address, so only the operator's erasure reaches the invitations that hold one. */
+static struct evd_texts addresses_of(struct evd_call *call, const struct evd_account_state *holder) {
+    const struct evd_text none = {0};
+    const bool is_own = evd_uuid_equal(call->ids.investigator, call->caller);
+    const struct evd_text known[] = {holder->person.address, holder->person.sign_in_address,
+                                     is_own ? call->email : none,
+                                     call->is_operator ? holder->person.pending_address : none,
+                                     call->is_operator ? holder->account.sign_in_name : none};
+    struct evd_texts addresses = {0};
+    for (size_t i = 0; i < EVD_COUNT_OF(known) && (is_own || call->is_operator); i++)
+        if (evd_mail_address_is_valid(known[i])) *EVD_LIST_APPEND(evd_call_arena(call), addresses) = known[i];
+    return addresses;
+}
+
 static void erase_read(struct evd_call *call) {
     struct erasure *state = EVD_CALL_STATE(call, erasure);
     evd_account_read(&state->holder, call, call->ids.investigator);
@@ -147,6 +164,7 @@ static void erase_read(struct evd_call *call) {
     state->gives_up_server =
         state->holder.account.is_server_admin && evd_uuid_equal(call->ids.investigator, call->caller);
     if (state->gives_up_server) state->other_admin = other_admin_read(call);
+    state->invitations = evd_invitations_read_mailed_to(call, addresses_of(call, &state->holder));
 }
 
 /* The operator gets NotFound for an unknown id, so that a typing error does not pass for an erasure. */
@@ -195,6 +213,7 @@ static void erase_derive(struct evd_call *call) {
     if (account->base.version > 0) EVD_REPLACE_RECORD(call, account, account);
     /* Written unchanged, so that two administrators who erase themselves at once conflict. */
     if (state->other_admin != NULL) EVD_REPLACE_RECORD(call, account, EVD_CHANGE(call, account, state->other_admin));
+    evd_invitations_forget_addresses(call, state->invitations);
     if (state->address_owner != NULL) EVD_DELETE_RECORD(call, address_owner, state->address_owner);
     if (state->name_owner != NULL) EVD_DELETE_RECORD(call, name_owner, state->name_owner);
     struct evd_erasure_receipt receipt = {.id = person->base.id, .erased_at = person->erased_at};
@@ -204,6 +223,7 @@ static void erase_derive(struct evd_call *call) {
 const struct evd_command evd_command_erase_person = {
     .name = "ErasePerson",
     .uses_reserve = true,
+    .uses_profile = true,
     .method = EVD_COMMAND_DELETE,
     .path = "/v1/people/{investigator}",
     .outside = true,
