@@ -84,7 +84,7 @@ info:
       The format and the encoding are detected from the content.
     - **Bodies** are otherwise `application/json`, UTF-8, without `Content-Encoding`, at most 32 levels deep. Unknown or repeated
       members and unknown query parameters get 400, so a misspelt base is never ignored. An optional member may be omitted or
-      `null`. `maxLength` counts characters; the service enforces `x-max-bytes`, in UTF-8 bytes.
+      `null`, which means the same. Where that gives a default, the request's `clear` can name the member to get none. `maxLength` counts characters; the service enforces `x-max-bytes`, in UTF-8 bytes.
     - **Responses may gain** optional members and enum values within `/v1`. Ignore unknown ones.
     - **Lists** are paginated: pass `next` as `cursor` until it is null. The order is stable, and nothing is skipped or repeated.
       Items added during paging may or may not appear.
@@ -3452,9 +3452,9 @@ paths:
       tags:
         - People
       summary: Erase a name and address
-      description: Users can erase their own, and the operator anyone's. It removes the sign-in name and password, and ends
-        the person's browser sessions. Work and memberships remain under the id. The last server administrator cannot
-        erase themselves (`Refused`).
+      description: Users can erase their own, and the operator anyone's. It removes the sign-in name and password, clears
+        their address from open invitations, and ends the person's browser sessions. Work and memberships remain under
+        the id. The last server administrator cannot erase themselves (`Refused`).
       parameters:
         - $ref: "#/components/parameters/Investigator"
       responses:
@@ -8275,8 +8275,8 @@ paths:
         Creates a stage with its first settings. Several stages may bind one form and then share the work on it. Binding a published form starts
         a `reevaluation` operation.
 
-        Without `requiresInclude`, a stage takes what the other stages of its profile take, or else follows the last screening; `null` takes every study. If those stages differ or the screening
-        branches, that member is needed. Screening that is added later does not change the stage. Results omit what the flow excludes in any case.
+        Without `requiresInclude`, a stage takes what the other stages of its profile take, or else follows the last screening. To take every study, name
+        that member in `clear`. If those stages differ or the screening branches, send it or clear it. Screening that is added later does not change the stage. Results omit what the flow excludes in any case.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -26178,8 +26178,8 @@ paths:
         - Protocol
       summary: Replace the protocol's statements
       description: |-
-        Send all statements, as GetProtocol has them. A request that omits a stored one is refused with the error `omittedSetting`. `null` or a
-        blank text clears it, but `kind` and `subjects` cannot both be cleared. Exports as of an earlier time keep the earlier statements.
+        Send all statements, as GetProtocol has them. A request that omits a stored one is refused with the error `omittedSetting`. To remove it, name it in
+        `clear` or send a blank text, but `kind` and `subjects` cannot both be cleared. Exports as of an earlier time keep the earlier statements.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -26988,7 +26988,7 @@ paths:
         - Analyses
       summary: Store an analysis
       description: |-
-        Start from the first of ProposeAnalyses's `proposals`, with its `sorting`. Omitted members get what a proposal has, and are stored: the review's model and interval, `glmm`, the listed `unit`, `biasFormId`, `predictionInterval`, `asymmetryTest` and `criticalRisk`. Send `null` to store none.
+        Start from the first of ProposeAnalyses's `proposals`, with its `sorting`. Omitted members get what a proposal has, and are stored: the review's model and interval, `glmm`, the listed `unit`, `biasFormId`, `predictionInterval`, `asymmetryTest` and `criticalRisk`. To store none, name the member in `clear`.
 
         Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
@@ -27089,7 +27089,7 @@ paths:
         - Analyses
       summary: Replace an analysis's definition
       description: |-
-        Results as of an earlier time keep the earlier definition. Send the whole definition, as ListAnalyses has it. One that omits a stored member is refused with the error `omittedSetting`, which points to that member. `null` clears it.
+        Results as of an earlier time keep the earlier definition. Send the whole definition, as ListAnalyses has it. One that omits a stored member is refused with the error `omittedSetting`, which points to that member. To remove it, name it in `clear`.
 
         Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
@@ -45031,6 +45031,16 @@ components:
           $ref: "#/components/schemas/ArmSortingInputOrNull"
           description: Replaces the review's sorting in the same command. A new name is stored only on one of this analysis's two
             sides, or as not analysed. Others wait for SortArms.
+        clear:
+          type:
+            - array
+            - "null"
+          maxItems: 100
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: Optional members of `definition` that get no value, not even their default.
       additionalProperties: false
     CreateFormRequest:
       type: object
@@ -45181,6 +45191,16 @@ components:
         profile:
           $ref: "#/components/schemas/ProfileDefinitionInputOrNull"
           description: "Instead of `profileId`: a profile to create under the stage's name, and publish as version 1."
+        clear:
+          type:
+            - array
+            - "null"
+          maxItems: 1
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: "`requiresInclude`, for a stage that takes every study."
       additionalProperties: false
     CreateSynthesisRequest:
       type: object
@@ -47236,7 +47256,7 @@ components:
         - `notASearch`: Only records that were found in a named source come from a search.
         - `sourceIsRecorded`: The source is that of the import or step. Change it there.
         - `invalidAnalysis`: The settings of the analysis do not fit together.
-        - `omittedSetting`: The update omits a stored setting. Send it too, or null to clear it.
+        - `omittedSetting`: The update omits a stored setting. Send it too, or name it in `clear`.
         - `invalidSynthesis`: The settings of the synthesis do not fit together.
         - `invalidRun`: A file of the script's output cannot be used.
         - `invalidGradeTable`: The settings of the summary of findings do not fit together.
@@ -65171,6 +65191,16 @@ components:
         statements:
           $ref: "#/components/schemas/ProtocolStatementsInput"
           description: All of them.
+        clear:
+          type:
+            - array
+            - "null"
+          maxItems: 100
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: Members of `statements` to remove.
       additionalProperties: false
     SetupRequest:
       type: object
@@ -68954,6 +68984,16 @@ components:
             - boolean
             - "null"
           description: Has no effect. It is read only so that a retry of an update from before 1.0 gets its receipt.
+        clear:
+          type:
+            - array
+            - "null"
+          maxItems: 100
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: Optional members of `definition` to remove.
       additionalProperties: false
     UpdateGradeTableRequest:
       type: object

@@ -83,7 +83,7 @@ description: |
     The format and the encoding are detected from the content.
   - **Bodies** are otherwise `application/json`, UTF-8, without `Content-Encoding`, at most 32 levels deep. Unknown or repeated
     members and unknown query parameters get 400, so a misspelt base is never ignored. An optional member may be omitted or
-    `null`. `maxLength` counts characters; the service enforces `x-max-bytes`, in UTF-8 bytes.
+    `null`, which means the same. Where that gives a default, the request's `clear` can name the member to get none. `maxLength` counts characters; the service enforces `x-max-bytes`, in UTF-8 bytes.
   - **Responses may gain** optional members and enum values within `/v1`. Ignore unknown ones.
   - **Lists** are paginated: pass `next` as `cursor` until it is null. The order is stable, and nothing is skipped or repeated.
     Items added during paging may or may not appear.

@@ -105,6 +105,6 @@ $(NSWAG_TOOLS)/made: tools/fetch-conda-program mk/api.mk
 	@$(NPM) install --prefix $(@D) --no-save --no-audit --ignore-scripts --loglevel=error nswag@14.7.1
 	@touch $@
 
-# check-nswag: do the C# clients that NSwag generates compile, save, read their refusals, and send and get files?
+# check-nswag: do the C# clients that NSwag generates compile, save, read their refusals, send and get files, and clear settings?
 check-nswag: $(NSWAG_TOOLS)/made $(BUILD)/http/compiled $(PROGRAMS)
 	@NSWAG_TOOLS=$(abspath $(NSWAG_TOOLS)) $(RUN_NODE) $(CLIENT)/nswag

@@ -101,8 +101,8 @@ const struct evd_ctl_verb evd_ctl_verb_analysis_update = {
     EVD_CTL_PROJECT_VERB("analysis update", "ANALYSIS FILE", FILE, 2, EVD_CTL_CHANGING, 0),
     .summary = "Replace an analysis's definition.",
     .details = "FILE is JSON with baseVersion and a definition, and optionally the sorting of arms. analysis list "
-               "--json has the current ones. A definition that omits a stored setting is refused. Set it to null "
-               "to clear it.",
+               "--json has the current ones. A definition that omits a stored setting is refused. To remove one, "
+               "name it in FILE's list clear.",
     .run = update,
 };
 

@@ -60,8 +60,8 @@ static enum evd_ctl_exit set(struct evd_ctl *ctl) {
     enum evd_ctl_exit status = evd_ctl_file_read_json(ctl, ctl->operands[0], SHOWN_PROTOCOL_BYTES, &text);
     if (status != EVD_CTL_DONE) return status;
     json_t *file = json_loadb(text.bytes, text.size_bytes, JSON_DECODE_ANY, NULL);
-    json_t *body = json_pack("{sO sO}", "baseVersion", json_object_get(file, "version"), "statements",
-                             json_object_get(file, "statements"));
+    json_t *body = json_pack("{sO sO sO*}", "baseVersion", json_object_get(file, "version"), "statements",
+                             json_object_get(file, "statements"), "clear", json_object_get(file, "clear"));
     json_decref(file);
     if (body == NULL) return evd_ctl_misuse(ctl, "FILE must have version and statements, as protocol show --json has.");
     return evd_ctl_post(ctl, EVD_CTL_PATH_SET_PROTOCOL, NULL, body);
@@ -71,7 +71,8 @@ const struct evd_ctl_verb evd_ctl_verb_protocol_set = {
     EVD_CTL_PROJECT_VERB("protocol set", "FILE", FILE, 1, EVD_CTL_CHANGING, 0),
     .summary = "Replace the protocol's statements.",
     .details = "FILE is the output of protocol show --json, with its statements edited. It is refused if somebody has "
-               "changed them since. It is also refused if FILE omits a stored one. Set that to null to clear it.",
+               "changed them since. It is also refused if FILE omits a stored one. To remove one, name it in "
+               "FILE's list clear.",
     .run = set,
 };
 

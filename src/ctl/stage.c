@@ -11,7 +11,7 @@ static enum evd_ctl_exit create(struct evd_ctl *ctl) {
     json_t *body = json_pack("{s:s, s:s*, s:s*, s:s*}", "name", ctl->operands[0], "formId",
                              evd_ctl_id(ctl, EVD_CTL_OPTION_FORM), "profileId", evd_ctl_id(ctl, EVD_CTL_OPTION_PROFILE),
                              "requiresInclude", evd_ctl_id(ctl, EVD_CTL_OPTION_REQUIRES_INCLUDE));
-    if (evd_ctl_has(ctl, EVD_CTL_OPTION_ALL)) json_object_set_new(body, "requiresInclude", json_null());
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_ALL)) json_object_set_new(body, "clear", json_pack("[s]", "requiresInclude"));
     uint64_t timeout = evd_ctl_number(ctl, EVD_CTL_OPTION_SESSION_TIMEOUT, 0);
     uint64_t grace = evd_ctl_number(ctl, EVD_CTL_OPTION_SUSPENDED_GRACE, 0);
     if (timeout > 0) json_object_set_new(body, "sessionTimeoutMinutes", json_integer((json_int_t)timeout));

@@ -21,7 +21,8 @@ struct evd_texts evd_json_members_given(struct evd_text body, const char *key, s
     json_t *object = json_object_get(load(body, arena), key);
     struct evd_texts keys = {.items = EVD_NEW_ARRAY(arena, struct evd_text, json_object_size(object))};
     for (void *each = json_object_iter(object); each != NULL; each = json_object_iter_next(object, each))
-        keys.items[keys.count++] = evd_text_from(json_object_iter_key(each));
+        if (!json_is_null(json_object_iter_value(each)))
+            keys.items[keys.count++] = evd_text_from(json_object_iter_key(each));
     return keys;
 }
 

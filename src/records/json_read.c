@@ -257,10 +257,8 @@ static bool read_object(const struct reading *reading, const struct place *place
         used += found != NULL;
         if (found == NULL && field->need != EVD_OPTIONAL)
             return REFUSE_SHAPE(reading, &member, "This member is missing.");
-        if (found != NULL && field->presence_offset != 0)
-            *(enum evd_presence *)((uint8_t *)to + field->presence_offset) =
-                json_is_null(found) ? EVD_GIVEN_NULL : EVD_GIVEN;
         if (found == NULL || (json_is_null(found) && field->need != EVD_REQUIRED)) continue;
+        if (field->presence_offset != 0) *(enum evd_presence *)((uint8_t *)to + field->presence_offset) = EVD_GIVEN;
         if (!read_member(reading, &member, field, found, (uint8_t *)to + field->offset)) return false;
     }
     if (used == json_object_size(json) || reading->is_stored) return true;

@@ -45,7 +45,7 @@ test('without its correlation, an analysis keeps every effect, and equals rma.mv
   const own = `/analyses/${first.analysis.id}`;
   async function update(members: object): Promise<Schemas['AnalysisResult']> {
     const { version, definition } = (await get(`${own}/result`)).analysis;
-    await body(admin.post(path + own, { baseVersion: version, definition: changed(definition, members) }));
+    await body(admin.post(path + own, { baseVersion: version, ...changed(definition, members) }));
     return get(`${own}/result`);
   }
 

@@ -174,7 +174,7 @@ START_TEST(a_slot_can_be_released_after_its_form_moved_to_another_stage) {
     expect(EVD_OK, &evd_command_save, 1, json_of(SAVE, stage));
     char *release = json_of("{'baseVersion':'%s'}", text_of(&last, "versionId"));
     ADMIN(publish_stage_settings, "{'baseVersion':1,'clear':['formId']}");
-    ADMIN(create_stage, "{'name':'T','formId':'%s','requiresInclude':null}", form);
+    ADMIN(create_stage, "{'name':'T','formId':'%s','clear':['requiresInclude']}", form);
     evd_uuid_format(imports_id(&last, "id"), stage);
     operations_finish(&house);
     ids.investigator = person(1);

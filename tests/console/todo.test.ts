@@ -226,7 +226,11 @@ const CASES: Record<TodoKind, Case | null> = {
     async arrange() {
       const { review } = await finalised();
       await body(
-        review.admin.post(`${review.path}/stages`, { name: 'Unscreened', formId: review.form, requiresInclude: null }),
+        review.admin.post(`${review.path}/stages`, {
+          name: 'Unscreened',
+          formId: review.form,
+          clear: ['requiresInclude'],
+        }),
       );
       await idle(review);
       await body(

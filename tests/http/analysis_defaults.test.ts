@@ -1,7 +1,8 @@
 // A request with only its required members gets the analysis that the console gets.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { chooseMethods, pooled, redefine } from './support/analyses.js';
+import { changed, chooseMethods, pooled, redefine } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import {
@@ -134,13 +135,13 @@ test('a side of several names takes the protocol’s words if they are short and
 
 test('an analysis of 5 events in 740 gets and stores what its proposal has', async () => {
   const { review, proposed, minimal } = await rareEvents(daemon);
-  const create = async (definition: object) =>
-    pooled(review, (await body(review.admin.post(`${review.path}/analyses`, { definition }))).id);
+  const create = async (definition: object, clear?: string[]) =>
+    pooled(review, (await body(review.admin.post(`${review.path}/analyses`, { definition, clear }))).id);
   const result = await create(minimal);
   assert.deepEqual({ unit: '', ...result.analysis.definition }, proposed);
   assert.equal(percentOf(result), '0.48');
   assert.doesNotMatch(result.cautions ?? '', /GLMM/);
-  assert.equal(percentOf(await create({ ...minimal, glmm: null })), '1.15');
+  assert.equal(percentOf(await create(minimal, ['glmm'])), '1.15');
   assert.equal(percentOf(await create({ ...minimal, model: 'reml' })), '1.15');
 });
 
@@ -159,16 +160,48 @@ test('a new analysis gets the listed unit, the form that judges bias, and the re
   );
   assert.equal((await stored('Death', 'RR')).asymmetryTest, 'peters');
   assert.equal((await stored('Death', 'RR', { model: 'mantelHaenszel' })).hartungKnapp, undefined);
-  const none = await stored('Pain', 'MD', {
-    unit: null,
-    biasFormId: null,
-    hartungKnapp: false,
-    predictionInterval: null,
-  });
-  assert.deepEqual([none.unit, none.biasFormId, none.hartungKnapp, none.predictionInterval], Array(4).fill(undefined));
+  const declined = { unit: undefined, biasFormId: undefined, model: undefined, predictionInterval: undefined };
+  const { id } = await made.post('analyses', changed(pain, { ...declined, hartungKnapp: false }));
+  const none = (await pooled(made.review, id)).analysis.definition;
+  assert.deepEqual(
+    Object.keys(pain)
+      .filter((setting) => !(setting in none))
+      .sort(),
+    ['biasFormId', 'hartungKnapp', 'model', 'predictionInterval', 'unit'],
+  );
 });
 
-test('an update that omits a stored setting is refused and names it, and null clears it', async () => {
+test('a null setting is an omitted one, whichever it is', async () => {
+  const { review, minimal } = await rareEvents(daemon);
+  const { schemas } = JSON.parse(readFileSync('api/openapi.json', 'utf8')).components;
+  const nullsOf = (name: string) => Object.fromEntries(Object.keys(schemas[name].properties).map((key) => [key, null]));
+  const post = (path: string, request: object) => review.admin.post(`${review.path}/${path}`, request);
+  const stored = async (id: string) => (await pooled(review, id)).analysis.definition;
+  const padded = { ...nullsOf('AnalysisDefinitionInput'), ...minimal };
+  const plain = await body(post('analyses', { definition: minimal }));
+  const { id } = await body(post('analyses', { definition: padded }));
+  assert.deepEqual(await stored(id), await stored(plain.id));
+  assert.deepEqual(
+    pointersOf(await post(`analyses/${id}`, { baseVersion: 1, definition: padded })),
+    pointersOf(await post(`analyses/${id}`, { baseVersion: 1, definition: minimal })),
+  );
+  const { version, statements } = await body(review.admin.get(`${review.path}/protocol`));
+  const funded = await body(post('protocol', { baseVersion: version, statements: { ...statements, funding: 'None' } }));
+  const request = { baseVersion: funded.version, statements: { ...nullsOf('ProtocolStatementsInput'), ...statements } };
+  assert.deepEqual(pointersOf(await post('protocol', request)), ['omittedSetting /statements/funding']);
+});
+
+test('only an optional setting without a value can be cleared', async () => {
+  const { review, minimal } = await rareEvents(daemon);
+  const request = { definition: { ...minimal, glmm: true }, clear: ['name', 'GLMM', 'unit', 'glmm'] };
+  assert.deepEqual(pointersOf(await review.admin.post(`${review.path}/analyses`, request)), [
+    'notClearable /clear/0',
+    'notClearable /clear/1',
+    'setAndCleared /clear/3',
+  ]);
+});
+
+test('an update that omits a stored setting is refused and names it, and `clear` removes it', async () => {
   const { review, minimal } = await rareEvents(daemon);
   const { id } = await body(review.admin.post(`${review.path}/analyses`, { definition: minimal }));
   const { ids: _, glmm, ...rest } = (await pooled(review, id)).analysis.definition;
@@ -183,26 +216,25 @@ test('an update that omits a stored setting is refused and names it, and null cl
       (key) => `omittedSetting /definition/${key}`,
     ),
   );
-  await body(update({ ...rest, glmm: null }));
+  await body(update(rest, { clear: ['glmm'] }));
   assert.equal(percentOf(await pooled(review, id)), '1.15');
 });
 
 test('the protocol’s statements are replaced by the same rule', async () => {
   const made = await Meanings.of(daemon, OUTCOMES, []);
   const scope = { kind: 'intervention', subjects: 'people' };
-  const set = (baseVersion: number, statements: object) =>
-    made.review.admin.post(`${made.review.path}/protocol`, { baseVersion, statements });
+  const set = (baseVersion: number, statements: object, clear?: string[]) =>
+    made.review.admin.post(`${made.review.path}/protocol`, { baseVersion, statements, clear });
   assert.equal((await set(0, { funding: 'None' })).json.outcome, 'StaleBase');
   await body(set(1, { ...scope, funding: 'None', aiUse: 'None' }));
   assert.deepEqual(pointersOf(await set(2, scope)), [
     'omittedSetting /statements/funding',
     'omittedSetting /statements/aiUse',
   ]);
-  const cleared = { funding: null, aiUse: '' };
-  assert.deepEqual(pointersOf(await set(2, { ...cleared, kind: null, subjects: null })), [
+  assert.deepEqual(pointersOf(await set(2, { aiUse: '' }, ['funding', 'kind', 'subjects'])), [
     'omittedSetting /statements/kind',
   ]);
-  await body(set(2, { ...scope, ...cleared }));
+  await body(set(2, { ...scope, aiUse: '' }, ['funding']));
   assert.deepEqual((await made.get('protocol')).statements, scope);
 });
 

@@ -31,7 +31,7 @@ const subtotals = ({ subgroups }: Result) => subgroups.map(({ name, pooled }) =>
 const LOWER = { scale: 'VAS', direction: 'lower' };
 
 async function edited(review: Review, { analysis }: Result, changes: object): Promise<Result> {
-  const request = { baseVersion: analysis.version, definition: changed(analysis.definition, changes) };
+  const request = { baseVersion: analysis.version, ...changed(analysis.definition, changes) };
   await body(review.admin.post(`${review.path}/analyses/${analysis.id}`, request));
   return pooled(review, analysis.id);
 }

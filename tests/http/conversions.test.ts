@@ -34,14 +34,15 @@ after(() => daemon.done());
 const extracted = (...studies: (() => Tree)[]) => reviewOf(daemon, studies, CONVERSION_QUESTIONS);
 const analysed = async (review: Review, changes: object = {}) =>
   pooled(review, await confirm(review, { measure: 'MD', times: ['8 weeks'], ...changes }));
-const update = (review: Review, { analysis }: Result, changes: object) =>
+const update = (review: Review, { analysis }: Result, changes: object, clear?: string[]) =>
   review.admin.post(`${review.path}/analyses/${analysis.id}`, {
     baseVersion: analysis.version,
     definition: { ...analysis.definition, ...changes },
+    clear,
   });
 
-async function edited(review: Review, result: Result, changes: object): Promise<Result> {
-  await body(update(review, result, changes));
+async function edited(review: Review, result: Result, changes: object, clear?: string[]): Promise<Result> {
+  await body(update(review, result, changes, clear));
   return pooled(review, result.analysis.id);
 }
 
@@ -266,7 +267,7 @@ test('one sign does not serve two converted outcomes of a study', async () => {
     'Relief true',
   ]);
 
-  const rivals = await edited(review, apart, { subgroupsWithin: null });
+  const rivals = await edited(review, apart, { subgroupsWithin: undefined }, ['subgroupsWithin']);
   const choices = [{ studyId: review.studies[1], results: [rivals.studies[1]!.options![0]] }];
   const { reason, needsAttention, explanation } = (await edited(review, rivals, { choices })).studies[1]!;
   assert.deepEqual([reason, needsAttention], [undefined, true]);
@@ -425,8 +426,8 @@ test('the means of one group are pooled without a comparator, and reach the summ
 test('impossible settings are refused, and a client that knows no conversions does not drop them', async () => {
   const review = await extracted(...REPORTED, MEDIANS);
   const result = await analysed(review, { conversions: { medians: true } });
-  const refused = async (changes: object) =>
-    (await update(review, result, changes)).json.errors.map(({ pointer }: any) => pointer);
+  const refused = async (changes: object, clear?: string[]) =>
+    (await update(review, result, changes, clear)).json.errors.map(({ pointer }: any) => pointer);
   const at = (member: string) => [`/definition/${member}`];
   for (const changeCorrelation of ['1', '-1', '0,5', 'high'])
     assert.deepEqual(await refused({ conversions: { changeCorrelation } }), at('conversions/changeCorrelation'));
@@ -435,6 +436,9 @@ test('impossible settings are refused, and a client that knows no conversions do
   const signs = [{ reversed: true }, { reversed: false }];
   assert.deepEqual(await refused({ conversions: { signs } }), at('conversions/signs/1'));
   assert.deepEqual(await refused({ singleMean: true }), at('comparatorId'));
-  assert.deepEqual(await refused({ singleMean: true, comparatorId: null, measure: 'SMD' }), at('singleMean'));
+  assert.deepEqual(
+    await refused({ singleMean: true, comparatorId: undefined, measure: 'SMD' }, ['comparatorId']),
+    at('singleMean'),
+  );
   assert.deepEqual(await refused({ conversions: undefined }), at('conversions'));
 });

@@ -154,7 +154,7 @@ test('deleting a stage, profile or form leaves earlier exports as they were', as
     { admin, path } = review;
   await made.vote(1, 'exclude');
   const unchained = await body(
-    admin.post(`${path}/stages`, { name: 'Unchained', formId: review.form, requiresInclude: null }),
+    admin.post(`${path}/stages`, { name: 'Unchained', formId: review.form, clear: ['requiresInclude'] }),
   );
   const spare = await review.addForm(),
     screening = await Screening.add(review, single);

@@ -30,9 +30,19 @@ test('a new stage follows the last screening, unless it says otherwise', async (
 
   assert.equal(await requirementOf(review, { formId }), fullTexts.profile);
   assert.equal(await requirementOf(review, {}), fullTexts.profile);
-  assert.equal(await requirementOf(review, { formId, requiresInclude: null }), undefined);
+  assert.equal(await requirementOf(review, { requiresInclude: null }), fullTexts.profile);
+  assert.equal(await requirementOf(review, { formId, clear: ['requiresInclude'] }), undefined);
   assert.equal(await requirementOf(review, { formId, requiresInclude: abstracts.profile }), abstracts.profile);
   assert.equal(await requirementOf(review, { formId, profileId: abstracts.profile }), undefined);
+});
+
+test('a new stage can clear only a requirement that it does not name', async () => {
+  const review = await Review.ready(daemon);
+  const { profile } = await Screening.add(review, SINGLE);
+  const errorOf = async (members: object) =>
+    (await review.admin.post(`${review.path}/stages`, { name: 'New', ...members })).json.errors[0].code;
+  assert.equal(await errorOf({ clear: ['formId'] }), 'notClearable');
+  assert.equal(await errorOf({ clear: ['requiresInclude'], requiresInclude: profile }), 'setAndCleared');
 });
 
 test('a change of other settings keeps the requirement', async () => {
@@ -97,7 +107,7 @@ test('a second stage of a profile takes what the first takes, unless it says oth
   const { profile: abstracts } = await Screening.add(review, SINGLE);
   const { profile: profileId } = await Screening.add(review, SINGLE, { requiresInclude: abstracts });
   assert.equal(await requirementOf(review, { profileId }), abstracts);
-  assert.equal(await requirementOf(review, { profileId, requiresInclude: null }), undefined);
+  assert.equal(await requirementOf(review, { profileId, clear: ['requiresInclude'] }), undefined);
 
   const stage = { body: { name: 'New', profileId } };
   const { detail } = await review.admin.refused('Refused', 'POST', `${review.path}/stages`, stage);

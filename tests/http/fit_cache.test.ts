@@ -109,10 +109,10 @@ test('a cached fit equals an uncached one after each member of its definition ch
     }
   }
 
-  const cleared = Object.fromEntries(members.map((member) => [member, null]));
+  const cleared = Object.fromEntries(members.map((member) => [member, undefined]));
   let baseVersion = 1;
   for (const change of [...Object.values(changes).flat(), {}]) {
-    const request = { baseVersion: baseVersion++, definition: changed(cleared, { ...definition, ...change }) };
+    const request = { baseVersion: baseVersion++, ...changed(cleared, { ...definition, ...change }) };
     const { status, text } = await admin.post(`${path}/analyses/${id}`, request);
     assert.equal(status, 200, `${JSON.stringify(change)}: ${text}`);
     await compare(JSON.stringify(change));

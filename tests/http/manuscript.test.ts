@@ -351,7 +351,7 @@ test('import undo, the completion and deletion of stages, and blinding leave the
   const { id: stage } = await posted(admin, `${path}/stages`, {
     name: 'Every study',
     formId: review.form,
-    requiresInclude: null,
+    clear: ['requiresInclude'],
   });
   await settled(review);
   const during = await now(review),

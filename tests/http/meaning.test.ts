@@ -1,7 +1,7 @@
 // What an outcome or an arm means comes from the team's records, and survives a change of its name.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { pooled, proposed } from './support/analyses.js';
+import { changed, pooled, proposed } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { approve } from './support/gold.js';
@@ -81,7 +81,7 @@ test('the analysis holds the event of an outcome that is not listed, and a clien
   const id = await made.analyse('Time to recovery', 'HR', { event: { name: 'recovery', is: 'wanted' } });
   const { analysis, better, rows } = await pooled(made.review, id);
   assert.deepEqual([better, rows.length], ['higher', 1]);
-  await made.post(`analyses/${id}`, { baseVersion: 1, definition: { ...analysis.definition, event: null } });
+  await made.post(`analyses/${id}`, { baseVersion: 1, ...changed(analysis.definition, { event: undefined }) });
   assert.equal((await pooled(made.review, id)).unconfirmed, true);
 });
 
@@ -94,7 +94,8 @@ test('an update that omits that neither side is better is refused', async () => 
   assert.equal(json.errors[0].pointer, '/definition/neitherBetter');
   await made.post(`analyses/${id}`, {
     baseVersion: 1,
-    definition: { ...definition, neitherBetter: null, better: 'lower' },
+    definition: { ...definition, better: 'lower' },
+    clear: ['neitherBetter'],
   });
   assert.equal((await pooled(made.review, id)).better, 'lower');
 });
@@ -111,7 +112,7 @@ test('an update that would reverse the better side by omitting the event is refu
   assert.deepEqual([json.outcome, json.errors[0].pointer], ['ValidationFailed', '/definition/event']);
   await made.post(`analyses/${id}`, { baseVersion: 1, definition: { ...definition, event: DEATH } });
   assert.equal((await pooled(review, id)).better, 'lower');
-  await made.post(`analyses/${id}`, { baseVersion: 2, definition: { ...definition, event: null } });
+  await made.post(`analyses/${id}`, { baseVersion: 2, definition, clear: ['event'] });
   assert.equal((await pooled(review, id)).better, 'higher');
 });
 

@@ -34,7 +34,7 @@ const lines = async (review: Review) =>
   (await listed(review)).map(({ label, result, n, reason }) => [label.slice(0, 2), result, n, reason].join('|'));
 
 async function edited(review: Review, { analysis }: Result, changes: object): Promise<Result> {
-  const request = { baseVersion: analysis.version, definition: changed(analysis.definition, changes) };
+  const request = { baseVersion: analysis.version, ...changed(analysis.definition, changes) };
   await body(review.admin.post(`${review.path}/analyses/${analysis.id}`, request));
   return pooled(review, analysis.id);
 }

@@ -26,9 +26,9 @@ const pain = (drug: number, outcome: Tree = {}, study: Tree = {}) =>
 
 const paperOf = async (review: Review, section: string) => textOf((await partsOf(review)).paper, section);
 
-async function copy(review: Review, id: string, changes: object) {
+async function copy(review: Review, id: string, changes: object, clear: string[] = []) {
   const { definition } = (await pooled(review, id)).analysis;
-  await body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, ...changes } }));
+  await body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, ...changes }, clear }));
 }
 
 test('studies with the other kind of score are an exception, and are counted', async () => {
@@ -117,7 +117,10 @@ test('a copy is recognised although only the main analysis names its event', asy
   );
   const { id } = (await get('/analyses')).items[0];
   await redefine(review, id, { name: 'Mortality', role: 'main', event: { name: 'fatal stroke', is: 'unwanted' } });
-  await copy(review, id, { role: 'other', event: undefined, predictionInterval: null, asymmetryTest: null });
+  await copy(review, id, { role: 'other', event: undefined, predictionInterval: undefined, asymmetryTest: undefined }, [
+    'predictionInterval',
+    'asymmetryTest',
+  ]);
   assert.doesNotMatch(textOf((await partsOf(review)).supplement), /analysis 2|^2: /im);
 });
 

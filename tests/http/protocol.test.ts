@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { chooseMethods, redefine } from './support/analyses.js';
+import { changed as withChanges, chooseMethods, redefine } from './support/analyses.js';
 import type { Caller, Reply, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
@@ -155,11 +155,14 @@ test('outcomes and analyses are amended after the mark, however long their histo
   const { id } = await body(post(review, 'analyses', { definition }));
   await chooseMethods(review, {});
   const stored = (await body(review.admin.get(`${review.path}/analyses`))).items[0].definition;
-  const cleared = { hartungKnapp: null, exclusions: null, subgroupsWithin: null };
+  const cleared = { hartungKnapp: undefined, exclusions: undefined, subgroupsWithin: undefined };
   let baseVersion = 1;
   const update = (changes: object) =>
     body(
-      post(review, `analyses/${id}`, { baseVersion: baseVersion++, definition: { ...cleared, ...stored, ...changes } }),
+      post(review, `analyses/${id}`, {
+        baseVersion: baseVersion++,
+        ...withChanges({ ...cleared, ...stored }, changes),
+      }),
     );
   for (let count = 0; count < 220; count++) await update({ hartungKnapp: count % 2 === 0 });
   await markProtocol(review);

@@ -1,7 +1,7 @@
 // Rare proportions, from a sheet to the paper. The numbers are those of tests/unit/synthesis/domain/analysis/test_glmm.c.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { chooseMethods, pooled, proposed } from './support/analyses.js';
+import { chooseMethods, pooled, proposed, redefine } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { reconcile } from './support/gold.js';
@@ -60,7 +60,7 @@ test('inverse variance gets a caution, and no client drops the GLMM unawares', a
   const { review, id, update, copy } = await cohorts();
   assert.equal((await copy({ measure: 'correlation' })).json.errors[0].pointer, '/definition/glmm');
   assert.equal((await update({ glmm: undefined })).json.errors[0].pointer, '/definition/glmm');
-  await body(update({ glmm: null }));
+  await redefine(review, id, { glmm: undefined });
   assert.match((await pooled(review, id)).cautions!, /towards 50%, which a binomial-normal model \(GLMM\) avoids/);
 });
 

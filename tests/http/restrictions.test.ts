@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
-import { confirm, pooled } from './support/analyses.js';
+import { confirm, pooled, redefine } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { judgement, seen, stateKind, summaryOf } from './support/grade.js';
@@ -306,6 +306,5 @@ test('a restriction that keeps nothing is refused, and no client drops one unawa
     assert.equal(await pointerOf([MICE, { questionId: 'dose', ...fault }]), '/definition/restrictions/1');
   assert.equal(await pointerOf(undefined), '/definition/restrictions');
 
-  await body(update(review, result, { restrictions: null }));
-  assert.deepEqual(reasons(await pooled(review, id)), Array(3).fill('pooled'));
+  assert.deepEqual(reasons(await redefine(review, id, { restrictions: undefined })), Array(3).fill('pooled'));
 });

@@ -146,7 +146,7 @@ test('only main analyses are proposed for the summary of findings, and no update
   assert.match(unknown.text, /role/);
 
   await markProtocol(review);
-  await body(update({ role: null }));
+  await redefine(review, common, { role: undefined });
   assert.deepEqual(await proposed(), [main, common]);
   assert.deepEqual((await read(review, '/protocol')).amendments, [], 'a role is no amendment');
 });

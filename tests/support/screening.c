@@ -107,8 +107,8 @@ static void set_up(struct run *run) {
 }
 
 #define ANALYSIS                                                                                                       \
-    "'definition':{'name':'A','formId':%s,'outcomes':['O'],'times':[''],'measure':'proportion','model':'reml',"        \
-    "'biasFormId':null,'predictionInterval':null,'asymmetryTest':null,'criticalRisk':null}"
+    "'definition':{'name':'A','formId':%s,'outcomes':['O'],'times':[''],'measure':'proportion','model':'reml'},"       \
+    "'clear':['biasFormId','predictionInterval','asymmetryTest','criticalRisk']"
 
 #define GRADE_TABLE                                                                                                    \
     "'definition':{'rows':[{'id':'n','outcome':'O','narrative':'N','studyCount':%d},{'id':'a','outcome':'A','"         \

@@ -1,4 +1,4 @@
-/* Which members a JSON object has. The typed codec (json.h) reads an omitted member and a null alike. */
+/* Which members a JSON object has. The typed codec (json.h) reads an omitted member and a false one alike. */
 #ifndef EVIDENCED_RECORDS_JSON_MEMBERS_H
 #define EVIDENCED_RECORDS_JSON_MEMBERS_H
 
@@ -6,7 +6,7 @@
 
 struct evd_arena;
 
-/** The keys of the object that is the member `key` of the body, also those whose value is null. The body is valid. */
+/** The keys of the object that is the member `key` of the body, apart from null ones. The body is valid. */
 struct evd_texts evd_json_members_given(struct evd_text body, const char *key, struct evd_arena *arena);
 
 /** The keys that a view of `stored` has and `given` lacks, in the order of its fields. An empty text does not count. */

@@ -42,10 +42,12 @@
 enum evd_need { EVD_REQUIRED, EVD_NULLABLE, EVD_OPTIONAL };
 
 /*
- * How a request gave a member whose default is not its zero value. Only the JSON reader sets it. It is not stored, and
- * is no part of a request's digest, so tracking a member does not invalidate stored receipts.
+ * Whether a request gave a member whose default is not its zero value. Only the JSON reader sets it. It is not stored,
+ * and is no part of a request's digest, so tracking a member does not invalidate stored receipts.
+ *
+ * Null counts as omitted, because generated clients send one for the other. A request says "none" with `clear`.
  */
-enum evd_presence { EVD_OMITTED, EVD_GIVEN_NULL, EVD_GIVEN };
+enum evd_presence { EVD_OMITTED, EVD_GIVEN };
 
 enum evd_kind {
     EVD_KIND_UUID,

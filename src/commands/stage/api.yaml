@@ -7,8 +7,8 @@ operations:
       Creates a stage with its first settings. Several stages may bind one form and then share the work on it. Binding a published form starts
       a `reevaluation` operation.
 
-      Without `requiresInclude`, a stage takes what the other stages of its profile take, or else follows the last screening; `null` takes every study. If those stages differ or the screening
-      branches, that member is needed. Screening that is added later does not change the stage. Results omit what the flow excludes in any case.
+      Without `requiresInclude`, a stage takes what the other stages of its profile take, or else follows the last screening. To take every study, name
+      that member in `clear`. If those stages differ or the screening branches, send it or clear it. Screening that is added later does not change the stage. Results omit what the flow excludes in any case.
     request: {name: Extraction, formId: 8c1f7b60-2c55-8a7f-a1d2-6a4a0e0c5b13}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, version: 1}
   ListStages:
@@ -66,7 +66,7 @@ types:
     members: {status: The stage's status., ready: Nothing blocks completion., belowTarget: Studies that still need reviewers. They do not block., unopened: Studies that need reviewers but are in no batch. They do not block., arrivals: "In a `Completed` stage, the studies that entered it afterwards and need reviewers, adjudication or reconciliation.", blockerCount: How many blockers there are., blockers: The first 100.}
   create_stage_request:
     description: A stage and its first settings.
-    members: {formId: "The form reviewers fill in here. Left out: none.", profileId: The screening profile that reviewers decide by here., profile: "Instead of `profileId`: a profile to create under the stage's name, and publish as version 1.", order: "`priority` offers the likely inclusions first, and needs a profile. Left out: `random`."}
+    members: {formId: "The form reviewers fill in here. Left out: none.", profileId: The screening profile that reviewers decide by here., profile: "Instead of `profileId`: a profile to create under the stage's name, and publish as version 1.", order: "`priority` offers the likely inclusions first, and needs a profile. Left out: `random`.", clear: "`requiresInclude`, for a stage that takes every study."}
   stage_page:
     description: One page of stages.
   stage_view:

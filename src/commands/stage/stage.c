@@ -155,7 +155,7 @@ static struct evd_outcome branching_refusal(const struct settings_change *change
                     evd_workflow_uses_profile(change->workflow, change->settings.profile)
                         ? EVD_TEXT("The other stages of these criteria do not all take the same studies.")
                         : EVD_TEXT("The screening stages are not in one order, so none of them is the last."));
-    refusal.advice = "Name a profile in `requiresInclude`, or send null to take every study.";
+    refusal.advice = "Name a profile in `requiresInclude`, or name that member in `clear` to take every study.";
     return refusal;
 }
 
@@ -172,7 +172,9 @@ static void create_read(struct evd_call *call) {
         .order = request->order,
         .session_timeout_minutes = given_or(request->session_timeout_minutes, EVD_DEFAULT_TIMEOUT_MINUTES),
         .suspended_grace_minutes = given_or(request->suspended_grace_minutes, EVD_DEFAULT_GRACE_MINUTES)};
-    if (request->requires_include_presence == EVD_OMITTED) require_last_screening(call, change);
+    const bool takes_every_study = evd_texts_contain(request->clear, EVD_TEXT("requiresInclude"));
+    change->clears_unknown_member = request->clear.count > 0 && !takes_every_study;
+    if (evd_uuid_is_nil(request->requires_include) && !takes_every_study) require_last_screening(call, change);
     want_bindings(call, change);
     evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_stages, .limit = MOST_STAGES}, &change->siblings,
                     &change->sibling_count);
@@ -189,6 +191,9 @@ static struct evd_outcome create_refuse(struct evd_call *call) {
     if (evd_text_is_blank(request->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
     if (request->new_profile != NULL && !evd_uuid_is_nil(request->profile))
         return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("Give either new criteria or existing ones, not both."));
+    if (change->clears_unknown_member) return evd_invalid(call, "/clear/0", EVD_ERROR_NOT_CLEARABLE);
+    if (request->clear.count > 0 && !evd_uuid_is_nil(request->requires_include))
+        return evd_invalid(call, "/clear/0", EVD_ERROR_SET_AND_CLEARED);
     if (change->lacks_last_screening) return branching_refusal(change);
     struct evd_outcome outcome = evd_setup_refuse_profile(call, request->new_profile);
     if (outcome.code == EVD_OK) outcome = refuse_bindings(call, change);

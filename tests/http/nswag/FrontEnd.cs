@@ -52,7 +52,7 @@ var unready = await Refusal(
     client.CompleteStageAsync(project, stage, NewKey(), "wait=30", new CompleteStageRequest()));
 Console.WriteLine($"{unready.Outcome} {unready.Operation.Result.Blockers.Single().Kind}");
 
-#if FILES
+#if WHOLE
 const string Title = "Aspirin für Kinder";
 var file = new MemoryStream(System.Text.Encoding.UTF8.GetBytes($"title,year\n\"{Title}\",2019\n"));
 var imported = await client.CreateImportAsync(
@@ -69,4 +69,44 @@ async Task PrintDownload(Task<FileResponse> call, string wanted)
 await PrintDownload(client.ExportReferencesCsvAsync(project), Title);
 await PrintDownload(client.ExportReferencesRisAsync(project), $"TI  - {Title}");
 await PrintDownload(client.VerifyProjectAsync(project), "}\n");
+
+// This client omits a null member, so it says "none" with Clear.
+var screening = new CreateStageRequest { Name = "Abstracts", Profile = new() { Agreement = new() { Mode = AgreementMode.Single } } };
+await client.CreateStageAsync(project, NewKey(), screening);
+
+async Task<bool> TakesEveryStudy(params string[] clear)
+{
+    var made = await client.CreateStageAsync(project, NewKey(), new() { Name = "Later", RequiresInclude = null, Clear = clear });
+    return (await client.GetStageAsync(project, made.Id)).RequiresInclude == null;
+}
+Console.WriteLine($"{await TakesEveryStudy()} {await TakesEveryStudy("requiresInclude")}");
+
+var definition = new AnalysisDefinitionInput
+{
+    Name = "Falls", FormId = form, Outcomes = ["Falls"], Times = [""], Measure = EffectMeasure.Rate, AxisTo = "5",
+};
+async Task<AnalysisDefinition> Stored() => (await client.ListAnalysesAsync(project)).Items.Single().Definition;
+
+var analysis = await client.CreateAnalysisAsync(
+    project, NewKey(), new() { Definition = definition, Clear = ["predictionInterval"] });
+var stored = await Stored();
+Console.WriteLine($"{stored.PredictionInterval == null} {stored.CriticalRisk} {stored.AxisTo}");
+
+var next = Newtonsoft.Json.Linq.JObject.FromObject(stored).ToObject<AnalysisDefinitionInput>();
+next.AxisTo = null;
+Task Update(params string[] clear) =>
+    client.UpdateAnalysisAsync(project, analysis.Id, NewKey(), new() { BaseVersion = 1, Definition = next, Clear = clear });
+var omitted = (await Refusal(Update())).Errors.Single();
+await Update("axisTo");
+Console.WriteLine($"{omitted.Code} {omitted.Pointer} {(await Stored()).AxisTo == null}");
+
+async Task<bool> HasFundingAfter(string funding, params string[] clear)
+{
+    var before = await client.GetProtocolAsync(project);
+    var statements = Newtonsoft.Json.Linq.JObject.FromObject(before.Statements).ToObject<ProtocolStatementsInput>();
+    statements.Funding = funding;
+    await client.SetProtocolAsync(project, NewKey(), new() { BaseVersion = before.Version, Statements = statements, Clear = clear });
+    return (await client.GetProtocolAsync(project)).Statements.Funding != null;
+}
+Console.WriteLine($"{await HasFundingAfter("None")} {await HasFundingAfter(null, "funding")}");
 #endif

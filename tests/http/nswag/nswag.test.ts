@@ -52,20 +52,24 @@ async function compile(folder: string, sources: string[], symbols: string[]): Pr
 
 const skip = !existsSync(dotnet) && 'needs .NET 10 or micromamba';
 
-/** Only the whole description has imports and exports. */
+/** Only the whole description has imports, exports and settings. */
 const clients = [
-  { name: 'openapi.json', does: 'saves, reads its refusals, and sends and gets files', hasFiles: true },
-  { name: 'openapi-core.json', does: 'saves, and reads its refusals', hasFiles: false },
+  { name: 'openapi.json', does: 'saves, reads its refusals, sends and gets files, and clears settings', isWhole: true },
+  { name: 'openapi-core.json', does: 'saves, and reads its refusals', isWhole: false },
 ];
 
-const FILE_LINES = [
+const WHOLE_LINES = [
   'succeeded',
   'text/csv True',
   'application/x-research-info-systems True',
   'application/x-ndjson True',
+  'False True',
+  'True leftOut 5',
+  'omittedSetting /definition/axisTo True',
+  'True False',
 ];
 
-for (const { name, does, hasFiles } of clients)
+for (const { name, does, isWhole } of clients)
   test(`a client from ${name} ${does}`, { skip }, async (t) => {
     const daemon = await Daemon.start({ console: 'off' });
     t.after(() => daemon.done());
@@ -79,7 +83,7 @@ for (const { name, does, hasFiles } of clients)
     assert.deepEqual(new Set(code.match(/new ApiException<\w+>/g)), new Set(['new ApiException<Problem>']));
     assert.equal(code.match(/ReadObjectResponseAsync<string>/g)?.length, undefined, 'a file is parsed as JSON');
     assert.equal(code.match(/partial class (Response|Anonymous|\w*[a-z]\d+)\b/g), null);
-    const program = await compile(folder, [source, 'tests/http/nswag/FrontEnd.cs'], hasFiles ? ['FILES'] : []);
+    const program = await compile(folder, [source, 'tests/http/nswag/FrontEnd.cs'], isWhole ? ['WHOLE'] : []);
 
     const review = await Review.ready(daemon);
     const person = await review.member('reviewer', 'admin');
@@ -92,6 +96,6 @@ for (const { name, does, hasFiles } of clients)
       '["1.50",44,true,["home"]]',
       `409 StaleBase False session ${versionId}`,
       'NotReady incomplete',
-      ...(hasFiles ? FILE_LINES : []),
+      ...(isWhole ? WHOLE_LINES : []),
     ]);
   });

@@ -26,7 +26,7 @@ export class External {
         name: 'External',
         source: 'external',
         formId,
-        requiresInclude: null,
+        clear: ['requiresInclude'],
       }),
     );
     await idle(review);

@@ -52,14 +52,19 @@ export async function chooseMethods(review: Review, members: Partial<Schemas['Re
   );
 }
 
-/** A stored definition with these changes, for an update. An undefined member is cleared. */
-export const changed = (stored: object, members: object): Schemas['AnalysisDefinitionInput'] =>
-  Object.fromEntries(Object.entries({ ...stored, ...members }).map(([key, value]) => [key, value ?? null])) as any;
+/** The members of a request that sends a stored definition with these changes. An undefined member is cleared. */
+export function changed(stored: object, members: object) {
+  const definition = { ...stored, ...members } as Schemas['AnalysisDefinitionInput'];
+  return { definition, clear: undefinedIn(definition) };
+}
+
+const undefinedIn = (settings: object) =>
+  Object.entries(settings).flatMap(([name, value]) => (value === undefined ? [name] : []));
 
 /** Changes these members of a stored analysis. */
 export async function redefine(review: Review, id: string, members: object): Promise<Schemas['AnalysisResult']> {
   const { version, definition } = (await pooled(review, id)).analysis;
-  const request = { baseVersion: version, definition: changed(definition, members) };
+  const request = { baseVersion: version, ...changed(definition, members) };
   await body(review.admin.post(`${review.path}/analyses/${id}`, request));
   return pooled(review, id);
 }
@@ -67,7 +72,9 @@ export async function redefine(review: Review, id: string, members: object): Pro
 /** Replaces the protocol's statements with these. The kind of question and the subjects stay, unless they are given. */
 export async function restate(review: Review, statements: object) {
   const { version, statements: stored }: Schemas['Protocol'] = await body(review.admin.get(`${review.path}/protocol`));
-  const cleared = Object.fromEntries(Object.keys(stored).map((name) => [name, null]));
+  const cleared = Object.fromEntries(Object.keys(stored).map((name) => [name, undefined]));
   const next = { ...cleared, kind: stored.kind, subjects: stored.subjects, ...statements };
-  return body(review.admin.post(`${review.path}/protocol`, { baseVersion: version, statements: next }));
+  return body(
+    review.admin.post(`${review.path}/protocol`, { baseVersion: version, statements: next, clear: undefinedIn(next) }),
+  );
 }

@@ -22,7 +22,7 @@ export async function blindedReview(daemon: Daemon, titles: string[]) {
   const form = await body(admin.post(`${path}/forms`, { name: 'Data', capacity: { target: 1 }, questions: DESIGN }));
   const combined = await Screening.add(review, { agreement: { mode: 'dual' } }, { formId: form.id, name: 'Both' });
   const sharing = await body(
-    admin.post(`${path}/stages`, { name: 'Same form', formId: form.id, requiresInclude: null }),
+    admin.post(`${path}/stages`, { name: 'Same form', formId: form.id, clear: ['requiresInclude'] }),
   );
   await body(admin.post(`${path}/forms/${form.id}/publications`, { baseVersion: 3 }));
   const file = fileOf(['title', ...titles].join('\n'));

@@ -92,7 +92,7 @@ export class Review {
       params: { path, header: this.header() }, body: { name: `Form ${newKey()}`, capacity, questions: asked },
     }));
     const stage = ok(await this.admin.api.POST('/v1/projects/{project}/stages', {
-      params: { path, header: this.header() }, body: { name: `Stage ${newKey()}`, formId: made.id, ...(!this.daemon.released && { requiresInclude: null }) },
+      params: { path, header: this.header() }, body: { name: `Stage ${newKey()}`, formId: made.id, ...(!this.daemon.released && { clear: ['requiresInclude'] }) },
     }));
     const published = ok(await this.admin.api.POST('/v1/projects/{project}/forms/{form}/publications', {
       params: { path: { ...path, form: made.id }, header: this.header() }, body: { baseVersion: 2 },

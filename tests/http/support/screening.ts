@@ -25,7 +25,8 @@ export class Screening {
     const { admin, path } = review;
     const profile = await body(admin.post(`${path}/profiles`, { name: 'Criteria', definition }));
     await body(admin.post(`${path}/profiles/${profile.id}/publications`, { baseVersion: 1 }));
-    const takesEveryStudy = !review.daemon.released && { requiresInclude: null };
+    const takesEveryStudy = !review.daemon.released &&
+      !('requiresInclude' in settings) && { clear: ['requiresInclude'] };
     const stage = await body(
       admin.post(`${path}/stages`, { name: 'Screening', profileId: profile.id, ...takesEveryStudy, ...settings }),
     );

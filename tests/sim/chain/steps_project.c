@@ -214,7 +214,7 @@ bool step_add_spare_stage(struct chain *chain, struct target at) {
     if (!evd_uuid_is_nil(chain->spare_stage)) return false;
     chain->spare_profile = create_profile(chain, STAGES, SINGLE);
     chain_must(chain, &evd_command_create_stage, ADMIN,
-               json_of("{'name':'Spare','formId':%s,'requiresInclude':null}", ID(chain->ids.form)));
+               json_of("{'name':'Spare','formId':%s,'clear':['requiresInclude']}", ID(chain->ids.form)));
     chain->spare_stage = imports_id(&chain->last, "id");
     return true;
 }

@@ -453,11 +453,11 @@ START_TEST(nothing_of_a_refused_text_is_in_the_message) {
 }
 END_TEST
 
-START_TEST(a_tracked_member_tells_omitted_from_null_and_false_with_one_digest) {
+START_TEST(a_tracked_member_tells_false_from_omitted_or_null_with_one_digest) {
     static const struct {
         const char *body;
         enum evd_presence presence;
-    } table[] = {{"{}", EVD_OMITTED}, {"{\"flag\":null}", EVD_GIVEN_NULL}, {"{\"flag\":false}", EVD_GIVEN}};
+    } table[] = {{"{}", EVD_OMITTED}, {"{\"flag\":null}", EVD_OMITTED}, {"{\"flag\":false}", EVD_GIVEN}};
     const size_t empty_document_bytes = 5;
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         struct evd_json_fault fault;
@@ -475,5 +475,5 @@ EVD_TEST_MAIN("records: what the JSON codec refuses", what_does_not_fit_is_refus
               what_is_not_json_is_refused_whole, a_member_that_comes_twice_is_refused_at_every_depth,
               a_number_nothing_can_hold_is_refused_as_such, the_need_says_what_may_be_missing_or_null,
               a_value_of_another_type_is_refused, every_bound_holds_and_one_more_is_refused,
-              a_tracked_member_tells_omitted_from_null_and_false_with_one_digest, a_time_is_taken_only_as_it_is_shown,
+              a_tracked_member_tells_false_from_omitted_or_null_with_one_digest, a_time_is_taken_only_as_it_is_shown,
               nothing_of_a_refused_text_is_in_the_message)

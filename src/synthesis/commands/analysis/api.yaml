@@ -31,7 +31,7 @@ operations:
     description: >-
       Start from the first of ProposeAnalyses's `proposals`, with its `sorting`. Omitted members get what a proposal has, and are stored:
       the review's model and interval, `glmm`, the listed `unit`, `biasFormId`, `predictionInterval`, `asymmetryTest` and `criticalRisk`.
-      Send `null` to store none.
+      To store none, name the member in `clear`.
     request:
       definition: &definition {name: Pain at 6 weeks, formId: 3d2c1b0a-9f8e-8d7c-8b6a-594837261504, interventionId: drug, comparatorId: placebo, outcomes: [Pain], times: [6 weeks], measure: MD, unit: mm, better: lower}
       sorting: &sorting {version: 0, interventions: [{id: drug, name: Ibuprofen}, {id: placebo, name: Placebo}], arms: [{arm: Ibuprofen 400 mg, interventionId: drug}, {arm: Placebo, interventionId: placebo}, {arm: Sham}]}
@@ -42,7 +42,7 @@ operations:
     audit: Changed an analysis
     description: >-
       Results as of an earlier time keep the earlier definition. Send the whole definition, as ListAnalyses has it. One that omits a stored
-      member is refused with the error `omittedSetting`, which points to that member. `null` clears it.
+      member is refused with the error `omittedSetting`, which points to that member. To remove it, name it in `clear`.
     request: {baseVersion: 1, definition: *definition}
     response: *stored
   DeleteAnalysis:
@@ -187,6 +187,7 @@ types:
     description: A new analysis.
     members:
       definition: What it pools.
+      clear: Optional members of `definition` that get no value, not even their default.
       sorting: Replaces the review's sorting in the same command. A new name is stored only on one of this analysis's two sides, or as not analysed. Others wait for SortArms.
   update_analysis_request:
     description: The next version of an analysis.
@@ -194,6 +195,7 @@ types:
       baseVersion: The version that you saw.
       definition: What it pools.
       sorting: Replaces the review's sorting in the same command.
+      clear: Optional members of `definition` to remove.
       resetsOmitted: Has no effect. It is read only so that a retry of an update from before 1.0 gets its receipt.
   delete_analysis_request:
     description: The analysis to delete.

@@ -1,7 +1,6 @@
 /* Listing and editing stored analyses. Each edit writes the next version of the project's plan. */
 #include "commands/support.h"
 #include "evidenced/records/bson.h"
-#include "evidenced/records/json_members.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/level.h"
@@ -31,6 +30,7 @@ struct edit {
     const struct evd_outcome_sorting *outcome_sorting; /* likewise */
     const struct evd_review_methods *methods;          /* likewise */
     bool changes_all;
+    struct evd_texts clear;     /* settings of the definition */
     struct evd_texts confirmed; /* the ids of doubts */
     /* The reads. */
     const struct evd_analysis_head *head;
@@ -39,6 +39,10 @@ struct edit {
     const struct evd_form *form;
     bool is_bias_form_unknown;
 };
+
+static struct evd_sent_settings sent_settings(const struct edit *edit) {
+    return (struct evd_sent_settings){.key = "definition", .type = &evd_type_analysis_definition, .clear = edit->clear};
+}
 
 static void complete_new(struct evd_call *call, struct edit *edit, struct evd_request_naming naming,
                          const struct evd_workflow *workflow) {
@@ -50,7 +54,7 @@ static void complete_new(struct evd_call *call, struct edit *edit, struct evd_re
                                                  .glossary = naming.glossary,
                                                  .staged_forms = staged,
                                                  .level = evd_call_level(call)};
-    const struct evd_texts given = evd_json_members_given(call->body, "definition", naming.arena);
+    const struct evd_texts given = evd_settings_stated(call, sent_settings(edit));
     *edit->definition = evd_definition_with_defaults(edit->definition, given, context, naming.arena);
     if (edit->sorting != NULL)
         edit->sorting = evd_arm_sorting_of_sides(edit->sorting, edit->plan->sorting, edit->definition, naming.arena);
@@ -77,8 +81,7 @@ static void identify(struct evd_call *call, struct edit *edit) {
     edit->definition = evd_definition_identify(edit->definition, edit->replaced, naming);
     if (edit->base_version == 0) complete_new(call, edit, naming, workflow);
     if (edit->replaced != NULL && evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS)
-        evd_definition_keep_rows(edit->definition, edit->replaced,
-                                 evd_json_members_given(call->body, "definition", arena));
+        evd_definition_keep_rows(edit->definition, edit->replaced, evd_settings_stated(call, sent_settings(edit)));
 }
 
 static void edit_read(struct evd_call *call, struct edit request) {
@@ -161,8 +164,7 @@ static struct evd_outcome refuse_content(struct evd_call *call, const struct edi
             evd_errors_note(errors, EVD_TEXT("/definition/biasFormId"), EVD_ERROR_UNKNOWN_FORM);
         evd_analysis_definition_check(edit->definition, next.sorting, errors);
         evd_analysis_main_check(edit->definition, edit->replaced, &next, errors);
-        if (edit->base_version > 0)
-            evd_omitted_settings_check(call, "definition", &evd_type_analysis_definition, edit->replaced, errors);
+        evd_sent_settings_check(call, sent_settings(edit), edit->replaced, errors);
     }
     if (edit->sorting != NULL && errors->total == 0) evd_arm_sorting_check(&next, errors);
     if (edit->outcome_sorting != NULL) evd_outcome_sorting_check(edit->outcome_sorting, errors);
@@ -219,13 +221,15 @@ static void edit_derive(struct evd_call *call) {
 
 static void create_analysis_read(struct evd_call *call) {
     const struct evd_create_analysis_request *request = call->request;
-    edit_read(call, (struct edit){.definition = request->definition, .sorting = request->sorting});
+    edit_read(call,
+              (struct edit){.definition = request->definition, .clear = request->clear, .sorting = request->sorting});
 }
 
 static void update_analysis_read(struct evd_call *call) {
     const struct evd_update_analysis_request *request = call->request;
     edit_read(call, (struct edit){.base_version = request->base_version,
                                   .definition = request->definition,
+                                  .clear = request->clear,
                                   .sorting = request->sorting});
 }
 

@@ -29,8 +29,8 @@ operations:
     summary: Replace the protocol's statements
     audit: Changed the protocol
     description: |
-      Send all statements, as GetProtocol has them. A request that omits a stored one is refused with the error `omittedSetting`. `null` or a
-      blank text clears it, but `kind` and `subjects` cannot both be cleared. Exports as of an earlier time keep the earlier statements.
+      Send all statements, as GetProtocol has them. A request that omits a stored one is refused with the error `omittedSetting`. To remove it, name it in
+      `clear` or send a blank text, but `kind` and `subjects` cannot both be cleared. Exports as of an earlier time keep the earlier statements.
     request: {baseVersion: 0, statements: *statements}
     response: &stored {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, version: 1}
   DescribeSearch:
@@ -165,7 +165,7 @@ types:
       reasonVersion: 0 until a reason is first given.
   set_protocol_request:
     description: New statements.
-    members: {baseVersion: The protocol's `version` that was edited., statements: All of them.}
+    members: {baseVersion: The protocol's `version` that was edited., statements: All of them., clear: Members of `statements` to remove.}
   describe_search_request:
     description: The details of one search.
     members:

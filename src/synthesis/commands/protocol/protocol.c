@@ -48,8 +48,12 @@ static bool states_scope(const struct evd_protocol_statements *statements) {
     return statements->kind.value != 0 || statements->subjects.value != 0;
 }
 
-static void check_replaced(const struct evd_call *call, const struct edit *edit, struct evd_errors *errors) {
-    evd_omitted_settings_check(call, "statements", &evd_type_protocol_statements, edit->replaced, errors);
+static void check_statements(struct evd_call *call, const struct edit *edit, struct evd_errors *errors) {
+    const struct evd_set_protocol_request *request = call->request;
+    const struct evd_sent_settings sent = {
+        .key = "statements", .type = &evd_type_protocol_statements, .clear = request->clear};
+    evd_sent_settings_check(call, sent, edit->replaced, errors);
+    if (edit->replaced == NULL) return;
     /* An entry without both is read with those of the entry before it. */
     if (errors->total == 0 && states_scope(edit->replaced) && !states_scope(edit->entry.statements))
         evd_errors_add(errors, EVD_TEXT("/statements/kind"), evd_error_code_name(EVD_ERROR_OMITTED_SETTING),
@@ -66,7 +70,7 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     const struct evd_outcome size = refuse_size(call, edit);
     if (size.code != EVD_OK) return size;
     evd_errors_init(errors, evd_call_arena(call));
-    if (edit->replaced != NULL) check_replaced(call, edit, errors);
+    if (edit->entry.statements != NULL) check_statements(call, edit, errors);
     evd_protocol_entry_check(&edit->entry, errors);
     return evd_errors_outcome(errors);
 }

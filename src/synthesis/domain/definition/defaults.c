@@ -30,6 +30,7 @@ static void add_model(struct evd_analysis_definition *definition, struct evd_tex
         next = evd_definition_with_methods(&next, context.methods);
         next.hartung_knapp = definition->hartung_knapp;
         if (next.hartung_knapp && !has_random_effects(&next)) next.model = evd_name_of(EVD_POOLING_REML);
+        if (!omits(given, "model")) next.model = definition->model;
         *definition = next;
     }
     if (omits(given, "hartungKnapp") && has_random_effects(definition) && !definition->three_level)

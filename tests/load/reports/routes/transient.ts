@@ -45,7 +45,7 @@ async function addChangeRequest({ admin }: FullReview) {
     definition: { agreement: { mode: 'single' } },
   });
   await admin.post(`${path}/profiles/${profile.id}/publications`, { baseVersion: 1 });
-  const stage = await admin.post(`${path}/stages`, { name: 'All', profileId: profile.id, requiresInclude: null });
+  const stage = await admin.post(`${path}/stages`, { name: 'All', profileId: profile.id, clear: ['requiresInclude'] });
   await admin.post(`${path}/stages/${stage.id}/complete`, {});
   const change = { settings: { baseVersion: 1, sessionTimeoutMinutes: 7 } };
   const { id } = await admin.post(`${path}/stages/${stage.id}/change-requests`, { reason: 'Longer', change });
@@ -69,7 +69,7 @@ async function addSuccession({
     `${reviewPath}/forms/${reviewForm}/versions/${publishedVersionId}`,
   );
   const { id: form } = await admin.post(`${path}/forms`, { name: 'Outcomes', capacity: { target: 2 }, questions });
-  const stage = await admin.post(`${path}/stages`, { name: 'Extraction', formId: form, requiresInclude: null });
+  const stage = await admin.post(`${path}/stages`, { name: 'Extraction', formId: form, clear: ['requiresInclude'] });
   await admin.post(`${path}/forms/${form}/publications`, { baseVersion: 2 });
   const { rows } = await admin.post<{ rows: { studyId: string }[] }>(`${path}/studies/batch`, {
     studies: [recordOf(0)],

@@ -90,11 +90,9 @@ export const SETTINGS: Record<Setting, string> = {
   axisTo: 'Right end of the axis',
 };
 
-/** As it is sent. An omitted setting would get a default in a new analysis, and is refused in an update. */
-export const withNulls = (definition: Definition): Schemas['AnalysisDefinitionInput'] => ({
-  ...definition,
-  ...Object.fromEntries((Object.keys(SETTINGS) as Setting[]).map((key) => [key, definition[key] ?? null])),
-});
+/** A request's `clear`. An omitted setting would get a default in a new analysis, and is refused in an update. */
+export const absentSettings = (definition: Definition): Setting[] =>
+  (Object.keys(SETTINGS) as Setting[]).filter((key) => (definition[key] ?? null) === null);
 
 export const convertsUnits = (definition: Definition) => measureOf(definition).hasUnit;
 

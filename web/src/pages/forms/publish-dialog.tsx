@@ -11,6 +11,7 @@ import { additionsBetween, hasAdditions } from '../../rules/additions';
 import { Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { count } from '../../rules/format';
+import { takingFrom } from '../../rules/stage-source';
 import { useLoad } from '../../ui/hooks';
 import { Loaded, Note, Table, Totals } from '../../ui/layout';
 import { changeRows, changesOnlyGuides, mappableOptions, sidesOf, touchesResults } from './changes';
@@ -64,7 +65,7 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
 
   /** A form is published into a stage. Creating the stage raises the form's version. */
   async function createStage(data: FormData) {
-    await api.post('/stages', {}, { name, formId: form, requiresInclude: textOf(data, 'after') || null });
+    await api.post('/stages', {}, { name, formId: form, ...takingFrom(textOf(data, 'after')) });
     const { version, draft: stored } = await api.get('/forms/{form}', { form });
     if (JSON.stringify(stored) !== JSON.stringify(draft.view.draft))
       throw new Error('Somebody else has edited this form.');

@@ -5,6 +5,7 @@ import { useProject } from '../../api/context';
 import { Button } from '../../ui/controls';
 import { useNavigate } from '../../ui/hooks';
 import { Badge, Card, Page } from '../../ui/layout';
+import { takingFrom } from '../../rules/stage-source';
 
 type Stage = Schemas['StageView'];
 
@@ -22,7 +23,7 @@ async function externalCopy(api: ProjectApi, stage: Stage): Promise<string> {
       source: 'external',
       formId: formId ?? undefined,
       maxUnfinishedStudies: stage.maxUnfinishedStudies || undefined,
-      requiresInclude: requiresInclude ?? null,
+      ...takingFrom(requiresInclude),
       ...{ profileId, sessionTimeoutMinutes, suspendedGraceMinutes },
     },
   );

@@ -7,6 +7,7 @@ import { useRead, useAll } from '../../api/query';
 import { readTeamSize } from '../../components/stages/stage-team';
 import { lastScreening } from '../../components/study/filters';
 import { StudySourceField } from './study-source-field';
+import { takingFrom } from '../../rules/stage-source';
 import { agreementOf, inheritedSize, type TeamSize } from '../../rules/team-size';
 import { maybeRuleOf } from '../../rules/templates';
 import { TeamSizePicker } from '../../components/stages/team-size-picker';
@@ -25,10 +26,14 @@ export function NewStagePage() {
 
   async function create(data: FormData) {
     const name = textOf(data, 'name');
-    const requiresInclude = source || null;
-    const agreement = { ...agreementOf(size), ...maybeRuleOf(requiresInclude !== null) };
+    const agreement = { ...agreementOf(size), ...maybeRuleOf(source !== '') };
     const work = formId ? { formId } : { profile: { agreement } };
-    const { id } = await api.post('/stages', {}, { name, ...work, requiresInclude }, { resultPage: link('stages') });
+    const { id } = await api.post(
+      '/stages',
+      {},
+      { name, ...work, ...takingFrom(source) },
+      { resultPage: link('stages') },
+    );
     navigate(link('stages', id));
   }
 

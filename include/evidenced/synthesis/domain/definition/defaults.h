@@ -20,7 +20,7 @@ struct evd_analysis_context {
 /** Of the staged forms that judge bias: `form` itself, or else the only one. Otherwise nil. */
 evd_uuid evd_bias_form_choose(evd_uuid form, struct evd_uuids judging);
 
-/** `given` has the keys of the request's members. One that is null or false is given too, and gets no default. */
+/** `given` has the keys of the request's members. One that is cleared or false is given too, and gets no default. */
 struct evd_analysis_definition evd_definition_with_defaults(const struct evd_analysis_definition *definition,
                                                             struct evd_texts given, struct evd_analysis_context context,
                                                             struct evd_arena *scratch);

@@ -13,11 +13,11 @@ import { withPlainRanges } from '../restrictions/ranges';
 import { withSortedNames } from '../sorting/names';
 import { SuggestedArms } from '../sorting/suggested-arms';
 import {
+  absentSettings,
   applicable,
   combined,
   SETTINGS,
   withIds,
-  withNulls,
   withPlainAxis,
   type Analysis,
   type Definition,
@@ -100,18 +100,19 @@ export function Editor(props: Props) {
 
   function save(event: Event) {
     event.preventDefault();
-    const sent = withNulls(withPlainConversions(withPlainRanges(withPlainAxis(definition))));
-    // The editor has no field for it, so a new analysis takes the default.
-    const created = { ...sent, criticalRisk: definition.criticalRisk };
+    const sent = withPlainConversions(withPlainRanges(withPlainAxis(definition)));
+    const clear = absentSettings(sent);
+    // A new analysis takes the review's model unless it has one. The editor has no field for the critical risk.
+    const declined = clear.filter((setting) => setting !== 'model' && setting !== 'criticalRisk');
     const send = () =>
       base && stored
         ? api.post(
             '/analyses/{analysis}',
             { analysis: base.id },
-            { baseVersion: base.version, definition: sent },
+            { baseVersion: base.version, definition: sent, clear },
             { refresh: false },
           )
-        : api.post('/analyses', {}, { definition: created, sorting: suggested }, { refresh: false });
+        : api.post('/analyses', {}, { definition: sent, clear: declined, sorting: suggested }, { refresh: false });
     void action.run(() => send().then(leave, explainStale));
   }
 

@@ -1,7 +1,7 @@
 // What the parts of a result share.
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../../api/context';
-import { withNulls, type Definition } from '../definition';
+import { absentSettings, type Definition } from '../definition';
 import { explainStale } from '../../../api/failure';
 
 export type Result = Schemas['AnalysisResult'];
@@ -21,14 +21,11 @@ export const isWithinSubgroups = ({ totals, rows }: Result) =>
 /** Changes the version that the result shows. */
 export function useUpdate({ analysis: { id, version, definition } }: Result) {
   const { api } = useProject();
-  return (change: Partial<Definition>) =>
-    api
-      .post(
-        '/analyses/{analysis}',
-        { analysis: id },
-        { baseVersion: version, definition: withNulls({ ...definition, ...change }) },
-      )
-      .catch(explainStale);
+  return (change: Partial<Definition>) => {
+    const next = { ...definition, ...change };
+    const request = { baseVersion: version, definition: next, clear: absentSettings(next) };
+    return api.post('/analyses/{analysis}', { analysis: id }, request).catch(explainStale);
+  };
 }
 
 /** `part` and `value` say which of the row's numbers to show first. */
