@@ -4,7 +4,11 @@ import { captures, read, requireKnown, type Row, rowsOf, sourcesBelow, stringsIn
 
 const SHEETS = 'src/synthesis/formats/sheets';
 const QUESTIONS = `${SHEETS}/questions.def`;
-const OTHER_SOURCES = ['src/synthesis/domain/imported/domains.c', 'src/synthesis/domain/imported/scope.c'];
+const OTHER_SOURCES = [
+  'src/domain/forms/missing_code.c',
+  'src/synthesis/domain/imported/domains.c',
+  'src/synthesis/domain/imported/scope.c',
+];
 
 /** The ways in which the sources spell the part of an id before its colon. */
 const TOPIC_PATTERNS = [

@@ -110,11 +110,10 @@ struct questions {
 
 static void resolve(struct questions *questions, size_t at, struct evd_number_extent others, struct found_code *found) {
     struct evd_arena *arena = questions->errors->arena;
-    const bool is_rare = evd_missing_code_is_rare(found->code);
-    const struct evd_text general = evd_text_print(arena, "code:%lld", (long long)found->code),
-                          id = is_rare ? general : evd_text_print(arena, "%s:%zu", general.bytes, at + 1);
+    const struct evd_missing_code_ids ids = evd_missing_code_ids_of(found->code, EVD_TEXT(""), at, arena);
+    const struct evd_text id = ids.own;
     struct evd_text answer = evd_load_answer(questions->load, id.bytes);
-    if (answer.size_bytes == 0) answer = evd_load_answer(questions->load, general.bytes);
+    if (answer.size_bytes == 0) answer = evd_load_answer(questions->load, ids.general.bytes);
     if (answer.size_bytes == 0) answer = evd_load_answer(questions->load, "code");
     const bool is_doubtful = evd_missing_code_is_doubtful(found->code, others);
     found->is_missing = evd_cell_is(answer, "missing") && evd_missing_code_takes_answer(found->code, others);

@@ -40,3 +40,14 @@ bool evd_missing_code_is_doubtful(int64_t code, struct evd_number_extent others)
     if (code > 0) return (double)code > bound;
     return code < -100 || others.least >= 0 || (double)-code > bound;
 }
+
+struct evd_missing_code_ids evd_missing_code_ids_of(int64_t code, struct evd_text sheet, size_t column,
+                                                    struct evd_arena *arena) {
+    const struct evd_text general = evd_text_print(arena, "code:%lld", (long long)code);
+    /* 999 can be a size in one column and a code in the next, so each is asked about. */
+    const struct evd_text own = evd_missing_code_is_rare(code)
+                                    ? general
+                                    : evd_text_print(arena, "%s:" EVD_TEXT_FMT "%s%zu", general.bytes,
+                                                     EVD_TEXT_ARG(sheet), sheet.size_bytes > 0 ? ":" : "", column + 1);
+    return (struct evd_missing_code_ids){.own = own, .general = general};
+}

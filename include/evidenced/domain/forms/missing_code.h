@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_DOMAIN_MISSING_CODE_H
 #define EVIDENCED_DOMAIN_MISSING_CODE_H
 
+#include "evidenced/base/arena.h"
 #include "evidenced/base/text.h"
 
 #include <stdint.h>
@@ -29,5 +30,15 @@ static inline bool evd_missing_code_is_rare(int64_t code) {
 static inline bool evd_missing_code_takes_answer(int64_t code, struct evd_number_extent others) {
     return evd_missing_code_is_rare(code) || evd_missing_code_is_doubtful(code, others);
 }
+
+/* The ids by which a request answers whether a code is a missing value. */
+struct evd_missing_code_ids {
+    struct evd_text own;     /* of the question: "code:999:Sheet:4", or `general` for a rare code */
+    struct evd_text general; /* "code:999", which answers for every column without an answer of its own */
+};
+
+/** `sheet` may be empty, and `column` counts from 0. In the arena. */
+struct evd_missing_code_ids evd_missing_code_ids_of(int64_t code, struct evd_text sheet, size_t column,
+                                                    struct evd_arena *arena);
 
 #endif

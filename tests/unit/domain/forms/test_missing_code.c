@@ -2,6 +2,7 @@
 #include "../../../support/test.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/base/limits.h"
 #include "evidenced/domain/forms/missing_code.h"
 
 #include <math.h>
@@ -28,4 +29,16 @@ START_TEST(a_code_is_doubtful_if_it_is_unlike_its_column) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: missing codes", a_code_repeats_one_high_digit, a_code_is_doubtful_if_it_is_unlike_its_column)
+START_TEST(only_a_common_code_is_asked_about_for_each_column) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    ck_assert_str_eq(evd_missing_code_ids_of(-99, EVD_TEXT("Pain"), 3, &arena).own.bytes, "code:-99");
+    ck_assert_str_eq(evd_missing_code_ids_of(999, EVD_TEXT("Pain"), 3, &arena).own.bytes, "code:999:Pain:4");
+    ck_assert_str_eq(evd_missing_code_ids_of(999, EVD_TEXT(""), 3, &arena).own.bytes, "code:999:4");
+    ck_assert_str_eq(evd_missing_code_ids_of(999, EVD_TEXT(""), 3, &arena).general.bytes, "code:999");
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: missing codes", only_a_common_code_is_asked_about_for_each_column, a_code_repeats_one_high_digit,
+              a_code_is_doubtful_if_it_is_unlike_its_column)

@@ -27,15 +27,10 @@ static bool is_answered(const struct evd_sheet_reader *reader, struct evd_text i
     return false;
 }
 
-/* 999 can be a size in one column and a code in the next, so each is asked about, unless an answer names no column. */
 static struct evd_text question_id(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                                    const struct evd_sheet_column *column, int64_t code) {
-    const struct evd_text general = evd_text_print(reader->arena, "code:%lld", (long long)code);
-    if (evd_missing_code_is_rare(code)) return general;
-    const struct evd_text own =
-        evd_text_print(reader->arena, "%s:" EVD_TEXT_FMT "%s%zu", general.bytes, EVD_TEXT_ARG(sheet->name),
-                       sheet->name.size_bytes > 0 ? ":" : "", column->index + 1);
-    return is_answered(reader, general) && !is_answered(reader, own) ? general : own;
+    const struct evd_missing_code_ids ids = evd_missing_code_ids_of(code, sheet->name, column->index, reader->arena);
+    return is_answered(reader, ids.general) && !is_answered(reader, ids.own) ? ids.general : ids.own;
 }
 
 static bool stands_for_nothing(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
