@@ -209,6 +209,17 @@ test('a short row is ours if all its cells are', () => {
   assert.deepEqual(ownComment('tau2\t0.06\t', row('0.06'), row('0.04')), ['Values', 'The manuscript now has “0.04”.']);
 });
 
+test('a row that the manuscript has lost gets one comment, unless it has only moved', () => {
+  const row = (name: string, study: string) => printed(name, study, 'A randomised trial in adults', '40');
+  const [lund, vik] = [row('Lund', 'Lund 2020'), row('Vik', 'Vik 2018')];
+  const hers = 'Lund 2020\tA randomised trial in adults\t40\t';
+  assert.deepEqual(ownComment(hers, [lund, vik], [vik]), ['Lund', 'The manuscript no longer says this.']);
+  assert.deepEqual(ownComment(hers, [lund, vik], []), ['Lund', 'The manuscript no longer says this.']);
+  assert.deepEqual(ownComment(hers, [lund, vik], [lund]), []);
+  assert.deepEqual(ownComment(hers, [lund], [row('Elsewhere', 'Lund 2020')]), []);
+  assert.deepEqual(ownComment(hers.replace('Lund', 'Berg'), [lund], []), []);
+});
+
 test("the manuscript's own cells and sentences need no label", () => {
   const row = (i2: string, p: string) => [printed('Children', 'In children under five', '6', i2, `p = ${p}`)];
   const [before, after] = [row('0%', '0.99'), row('12%', '0.42')];

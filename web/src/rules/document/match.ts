@@ -148,13 +148,13 @@ function estimateMark(paragraph: Paragraph, { estimate, candidates, isNearMiss =
 /** What the marks of estimates and labelled numbers have left of the manuscript's own text. */
 function ownMarks(paragraph: Paragraph, passages: OwnPassage[], marks: Mark[]): Mark[] {
   const isMarked = ({ start }: Span) => marks.some((mark) => mark.start <= start && start < mark.end);
-  return passages.flatMap(({ sentence, numbers, reprints }) => {
-    const isPicture = numbers.length === 0;
-    const place = isPicture ? (marks.length === 0 ? sentence : undefined) : numbers.find((each) => !isMarked(each));
+  return passages.flatMap(({ sentence, numbers, reprints, isLostRow }) => {
+    const isWhole = numbers.length === 0;
+    const place = isWhole ? (marks.length === 0 ? sentence : undefined) : numbers.find((each) => !isMarked(each));
     if (!place) return [];
     return {
       ...passageOf(paragraph, place, { start: sentence.start, end: sentence.end - 1 }),
-      state: isPicture ? 'redrawn' : 'reprinted',
+      state: isWhole && !isLostRow ? 'redrawn' : 'reprinted',
       formats: [],
       label: '',
       subjects: reprints.map(({ name, now }) => ({ id: name, name, now: now ?? 'none' })),

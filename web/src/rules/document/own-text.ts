@@ -17,8 +17,8 @@ export type Printed = {
 
 /** `now` is today's sentence. It is empty for a picture, and undefined if the manuscript has lost either. */
 export type Reprint = { name: string; now?: string };
-/** `numbers` are those of her sentence that have changed. A picture may have none. */
-export type OwnPassage = { sentence: Span; numbers: Span[]; reprints: Reprint[] };
+/** `numbers` are those of her sentence that have changed. A picture has none, nor has a row that is gone. */
+export type OwnPassage = { sentence: Span; numbers: Span[]; reprints: Reprint[]; isLostRow?: boolean };
 
 type Sentence = Span & { text: string; key: string; numbers: (Span & { value: string })[] };
 type Own = { printed: Printed; sentences: (Sentence & { slot: string })[] };
@@ -144,6 +144,13 @@ export function ownTextReader(before: Printed[], after: Printed[]): OwnTextReade
     });
   }
 
+  /** Rows of one table can share long cells, so hers must also begin with that row's label. */
+  function lostRowPassages([first, ...rest]: Sentence[], { printed, sentences }: Own): OwnPassage[] {
+    const isHers = printed.texts.length > 1 && rest.length > 0 && first!.key === sentences[0]!.key;
+    if (!isHers || printed.texts.some(({ slot }) => presentSlots.has(slot))) return [];
+    return [{ sentence: first!, numbers: [], reprints: [{ name: printed.name }], isLostRow: true }];
+  }
+
   return (typed, next = '') => {
     if (pictures.has(typed)) return picturePassages(typed, next, pictures.get(typed)!);
     const hers = sentencesOf(typed);
@@ -153,7 +160,10 @@ export function ownTextReader(before: Printed[], after: Printed[]): OwnTextReade
     // What she has pasted from today's manuscript may be another analysis's text.
     const passages = owns
       .filter((own) => own.printed.drawn === undefined && (pastedCharacters <= characters || isSame(own)))
-      .flatMap((own) => textPassages(hers, own));
+      .flatMap((own) => [
+        ...(pastedCharacters < characters || pasted.length === 0 ? lostRowPassages(hers, own) : []),
+        ...textPassages(hers, own),
+      ]);
     return [...indexOf(passages, ({ sentence }) => [String(sentence.start)]).values()].map((same) => ({
       ...same[0]!,
       reprints: same.flatMap(({ reprints }) => reprints),
