@@ -38990,6 +38990,11 @@ components:
             $ref: "#/components/schemas/ModeratorQuestion"
           description: For each of its tools that has points, these and their percentage. Likewise, if this is the definition's
             `biasFormId`.
+        biasFormId:
+          type: string
+          format: uuid
+          description: The form that a proposal for its outcomes takes the risk of bias from. That is itself, or else the only one
+            that judges it.
     Analysis:
       type: object
       description: A stored analysis.
@@ -39033,7 +39038,16 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: The number, such as 1.2, that its name began with until it was renamed. The manuscript keeps it.
+          description: Its number in the manuscript, such as 1.2. It is RevMan's, or one that a new name began with and that was
+            the next in its group or the first of the next group.
+        importedExclusions:
+          type: array
+          maxItems: 1000
+          items:
+            type: string
+            format: uuid
+          description: The studies among the `exclusions` that an import left out. The manuscript asks for a reason until theirs
+            is changed.
     AnalysisArm:
       type: object
       description: "One side's numbers as they are pooled: combined, converted, and divided by any design effect."
@@ -54207,6 +54221,11 @@ components:
         fields:
           $ref: "#/components/schemas/ReferenceFields"
           description: Its parts, if they are known.
+        retractionMark:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The end of `text`, if the report is retracted and not replaced.
     ManuscriptRow:
       type: object
       description: A row of a table.
@@ -54265,6 +54284,9 @@ components:
           maxLength: 33554432
           x-max-bytes: 33554432
           description: Only for a gap that stands for a part which the manuscript leaves out. What that is, and why.
+        forReaders:
+          type: boolean
+          description: The gap is a warning, which a version's page shows as it is.
     ManuscriptSection:
       type: object
       description: A heading and what stands under it.
@@ -58543,6 +58565,10 @@ components:
           format: int64
           minimum: 0
           description: Which generation of the publication policy.
+        acceptsMaybes:
+          type: boolean
+          description: A request has given `unsureIsConflict` as false, so its stage may follow another screening while Maybes
+            alone include a study.
     ProjectDeletionView:
       type: object
       description: The deletion of a project.
@@ -67889,6 +67915,14 @@ components:
         realCodes:
           type: boolean
           description: In some column, they were read as numbers.
+        missingColumns:
+          type: array
+          maxItems: 20
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: If both hold, the headings under which they were missing. Absent for more than 20.
     TagList:
       type: object
       description: Tags, sorted by name.

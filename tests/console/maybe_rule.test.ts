@@ -48,6 +48,9 @@ story('only a tick confirms that Maybes include, which lets their stage follow a
   await save((page) => page.getByLabel('Eligibility criteria').fill('Adults only'));
   await save((page) => page.getByLabel('Confirm that Maybes alone include').check());
   assert.deepEqual(sent, [undefined, undefined, false]);
+  const later = await open(review.admin, `/projects/${review.project}/protocol`);
+  await click(later, 'Edit the criteria');
+  assert.ok(await later.getByLabel('Confirm that Maybes alone include').isChecked());
   // Otherwise the editor would take the stored criteria for edited.
   assert.equal((await read(review, '/profiles')).items[0].definition.agreement.unsureIsConflict, undefined);
 

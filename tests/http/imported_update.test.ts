@@ -141,6 +141,23 @@ test('a renamed analysis keeps its number, unless the new name has one', async (
   assert.equal((await titles())[2], 'Analysis 2.1. Abscess');
 });
 
+test('a dose at the start of a name is no number, also once the imported analyses are gone', async () => {
+  const { review, get } = await updating();
+  const imported: Schemas['Analysis'][] = (await get('/analyses')).items;
+  const titles = async () =>
+    (await manuscriptOf(review)).sections.flatMap(({ title, analysisId }) => (analysisId ? title : [])).sort();
+  const remove = async (id: string) => {
+    const { version } = (await get('/analyses')).items.find((each: Schemas['Analysis']) => each.id === id);
+    await body(review.admin.post(`${review.path}/analyses/${id}/delete`, { baseVersion: version }));
+  };
+  const definition = { ...imported[2]!.definition, name: '2.5 mg versus placebo', measure: 'OR' };
+  await body(review.admin.post(`${review.path}/analyses`, { definition }));
+  await redefine(review, imported[0]!.id, { name: '7.5 mg' });
+  assert.match((await titles()).join('|'), /^Analysis 1\.1\. 7\.5 mg.*\|Analysis 2\.1\. 2\.5 mg versus placebo/);
+  for (const { id } of imported.toReversed()) await remove(id);
+  assert.match((await titles()).join('|'), /^Analysis 1\. 2\.5 mg versus placebo[^|]*$/);
+});
+
 test('deleting analysis 1.1 renumbers no other', async () => {
   const { review, get } = await updating();
   const [{ id, version }] = (await get('/analyses')).items;

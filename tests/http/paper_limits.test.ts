@@ -10,7 +10,7 @@ import { reviewOf } from './support/outcome-form.js';
 import { Rated } from './support/rated.js';
 import { complete, type Tree } from './support/results.js';
 import type { Review } from './support/review.js';
-import { importFile, revManFile } from './support/revman.js';
+import { importFile, revManFile, WITH_EXCLUSION } from './support/revman.js';
 import { body } from './support/screening.js';
 import { TRIAL_QUESTIONS, trialWith } from './support/trials.js';
 import { Published } from './support/versions.js';
@@ -138,21 +138,24 @@ test('an analysis without a time point is not said to have one', async () => {
   assert.match(await paperOf(review, 'synthesis'), /usable data for its comparison and outcome\. /);
 });
 
-test('an exclusion that an import inferred is not the authors’, and does not hide their reasons', async () => {
-  const review = await reviewOf(daemon, [pain(30), pain(31), pain(35), pain(33)], TRIAL_QUESTIONS);
-  const id = await confirm(review);
-  const [own, inferred] = (await pooled(review, id)).studies;
-  const exclusions = [
-    { studyId: own!.id, reason: 'Wrong dose' },
-    { studyId: inferred!.id, reason: 'The imported review has its result only in another comparison' },
-  ];
+test('an exclusion that an import inferred is not the authors’, until they give it a reason', async () => {
+  const { review, get } = await importFile(daemon, revManFile(WITH_EXCLUSION));
+  const { id, definition } = (await get('/analyses')).items[0];
+  const [inferred] = definition.exclusions;
+  const own = (await pooled(review, id)).studies.find(({ label }) => label === 'Aas 1957')!;
+  const paper = async () => (await review.admin.get(`${review.path}/exports/manuscript.md`)).text;
+  const exclusions = [{ studyId: own.id, reason: 'Wrong dose' }, inferred];
   await copy(review, id, { name: 'Fewer', role: 'sensitivity', exclusions });
-  const sentences = new RegExp(`We excluded ${own!.label} from .* This analysis also leaves out ${inferred!.label}`);
-  assert.match(textOf((await partsOf(review)).supplement, 'analysis-'), sentences);
+  assert.match(await paper(), /We excluded Aas 1957 from .* This analysis also leaves out Berg 1992/);
   await redefine(review, id, { exclusions });
   const text = await paperOf(review, 'analysis-');
-  assert.ok(text.includes(`We excluded ${own!.label} from this analysis (reason: Wrong dose).`));
-  assert.ok(text.includes(`This analysis also leaves out ${inferred!.label}. [Give the reason.]`));
+  assert.ok(text.includes('We excluded Aas 1957 from this analysis (reason: Wrong dose).'));
+  assert.ok(text.includes('This analysis also leaves out Berg 1992. [Give the reason.]'));
+
+  await redefine(review, id, { exclusions: [{ ...inferred, reason: 'Not measured' }] });
+  assert.ok((await paper()).includes('We excluded Berg 1992 from this analysis (reason: Not measured).'));
+  await redefine(review, id, { exclusions: [{ studyId: own.id, reason: inferred.reason }] });
+  assert.ok((await paper()).includes(`We excluded Aas 1957 from this analysis (reason: ${inferred.reason}).`));
 });
 
 test('the better side is stated although a scale was reversed', async () => {

@@ -306,10 +306,22 @@ test('999 can be a real mean beside a missing n, and the methods say how the exp
     textOf(await manuscriptOf(review), 'collection').includes(
       'each treated cohort was paired with the untreated cohort of its experiment that had the same disease models ' +
         'and co-treatments. Its last time point is the last that it shared with its control. Entries of 999 or 9999 ' +
-        'were read as missing values in some columns, and as real numbers in others. ' +
-        '[Name the columns in which they were read as missing.]',
+        'were read as missing values in the column “NumberOfAnimals”, and as real numbers elsewhere.',
     ),
   );
+});
+
+test('the paper speaks of animals, and gives a label that ends in a colon no second one', async () => {
+  const unsized = pair(paper('Vik', 2), 40).map((row) => ({ ...row, NumberOfAnimals: 999 }));
+  const asked = Array.from({ length: 12 }, (_, at) => `Detail ${at + 1}:`);
+  const answers = Object.fromEntries(asked.map((heading) => [heading, 'Stated']));
+  const rows = [...pair(LUND, 40), ...unsized].map((row) => ({ ...row, ...answers }));
+  const file = syrfFile(rows, [...headingsWithout(/^$/), ...asked]);
+  const { review } = await importFile(daemon, file, { code: 'missing' });
+  const { text } = await review.admin.get(`${review.path}/exports/manuscript.md`);
+  assert.match(text, /The number of animals is missing\./);
+  assert.match(text, /\*\*Detail 1:\*\* /);
+  assert.deepEqual(text.match(/.{0,40}(participant|::).{0,20}/gi), null);
 });
 
 for (const [code, sentence] of [

@@ -59,7 +59,7 @@ const struct evd_plan_update *evd_plan_update_read(struct evd_call *call, const 
     if (!name_form(call, &change.plan, next->version.form)) return NULL;
     if (evd_bson_encode(&evd_type_analysis_plan, &change.plan, arena).size_bytes > EVD_LIMIT_ANALYSIS_PLAN_BYTES)
         return NULL;
-    change.head.seq = ++change.plan.seq;
+    change.head.seq = change.plan.numbered_seq = ++change.plan.seq;
     change.plan.base = (struct evd_record){.id = evd_analysis_plan_id(call->ids.project, change.plan.seq)};
     return evd_arena_copy(arena, &change, sizeof change);
 }

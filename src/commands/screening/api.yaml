@@ -194,6 +194,7 @@ types:
       publishedVersionId: "For GetProfileVersion."
       definition: "The published definition."
       draft: "Unpublished changes; for administrators."
+      acceptsMaybes: "A request has given `unsureIsConflict` as false, so its stage may follow another screening while Maybes alone include a study."
   profile_page:
     description: "One page of profiles."
   profile_version_view:

@@ -24,6 +24,7 @@ static void show(struct evd_call *call, const struct evd_record *record, size_t 
         .published_version = profile->published_seq,
         .policies = {profile->policies.items, profile->policies.count},
         .policy_generation = profile->policy_generation,
+        .accepts_maybes = profile->accepts_maybes,
         .published_id = published == NULL ? evd_uuid_nil() : published->base.id,
         .definition = published == NULL ? NULL : published->definition,
         .draft = evd_authority_has(call->membership, EVD_CAN_ADMINISTER) ? profile->draft : NULL};

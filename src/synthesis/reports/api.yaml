@@ -344,6 +344,7 @@ types:
       target: The id of the section, table or figure that a cross-reference names.
       placeId: The analysis, form or study that a gap is about.
       leftOut: Only for a gap that stands for a part which the manuscript leaves out. What that is, and why.
+      forReaders: The gap is a warning, which a version's page shows as it is.
   manuscript_table:
     description: A table. Each row covers all columns.
     members:
@@ -388,6 +389,7 @@ types:
       doi: Its DOI.
       studyId: The record that it is, if the project has it.
       fields: Its parts, if they are known.
+      retractionMark: The end of `text`, if the report is retracted and not replaced.
   reference_fields:
     description: What a reference manager needs of a cited work.
     members: {type: The kind of publication., authors: As the record lists them., title: Its title., journal: Its journal or book., volume: Its volume.,

@@ -31,6 +31,13 @@ export function revManFile(plots: Plot[], attributes = ''): string {
     </STUDIES_AND_REFERENCES><ANALYSES_AND_DATA>${plots.map(comparison).join('')}</ANALYSES_AND_DATA></COCHRANE_REVIEW>`;
 }
 
+/** Berg has an arm of aspirin, but its deaths only under heparin, so the import excludes it from the first plot. */
+export const WITH_EXCLUSION: Plot[] = [
+  { drug: 'Aspirin', rows: { 'Aas 1957': [10, 20], 'Cole 2000': [12, 19], 'Dahl 2003': [9, 21] } },
+  { drug: 'Heparin', rows: { 'Berg 1992': [11, 18] } },
+  { drug: 'Aspirin', name: 'Stroke', rows: { 'Berg 1992': [5, 8] } },
+];
+
 /** A doubt that `answers` leave open is confirmed as the preview reads it. */
 export async function importFile(daemon: Daemon, text: string | Uint8Array, answers: Record<string, string> = {}) {
   const admin = new Caller(daemon, 'evidenced:create-project');

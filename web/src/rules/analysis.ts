@@ -71,12 +71,6 @@ export function withIntervention(sorting: Sorting, name: string): Sorting {
   return { ...sorting, interventions: [...sorting.interventions, { id: `i${number}`, name }] };
 }
 
-/** The form from which a new analysis takes the risk of bias: its own, or else the only one that judges it. */
-export function biasFormFor(form: string, forms: { id: string; judgesBias?: boolean }[]): string | undefined {
-  const judging = forms.filter(({ judgesBias }) => judgesBias).map(({ id }) => id);
-  return judging.includes(form) ? form : judging.length === 1 ? judging[0] : undefined;
-}
-
 type NamedId = Schemas['NamedId'];
 
 /** The `known` ids, and the `offered` ones of the names that have none yet. */

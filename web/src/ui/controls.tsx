@@ -60,6 +60,7 @@ type ChoiceProps = Children & {
   name?: string;
   value?: string;
   checked: boolean;
+  disabled?: boolean;
   onChange: () => void;
 };
 

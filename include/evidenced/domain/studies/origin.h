@@ -7,9 +7,6 @@
 /* The outcome of a sheet that names none. A manuscript asks for the name. */
 #define EVD_UNNAMED_OUTCOME "Unnamed outcome"
 
-/* The reason that an import gives for excluding a study from an analysis. The file does not have the authors' own. */
-#define EVD_IMPORTED_EXCLUSION "The imported review has its result only in another comparison"
-
 /** Did the study come with its project, and has nobody voted on it or overruled the file since? */
 bool evd_study_is_as_imported(const struct evd_study *study);
 

@@ -8,9 +8,9 @@
 #include "evidenced/synthesis/domain/analysis/review_methods.h"
 #include "evidenced/synthesis/domain/analysis/views.h"
 #include "evidenced/synthesis/domain/definition/defaults.h"
+#include "evidenced/synthesis/domain/definition/numbering.h"
 #include "evidenced/synthesis/domain/identity/arms.h"
 #include "evidenced/synthesis/domain/imported/doubts.h"
-#include "evidenced/synthesis/domain/manuscript/analyses.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/workflow/glossary.h"
 #include "evidenced/workflow/history.h"
@@ -113,18 +113,21 @@ static struct evd_analysis_plan next_plan(struct evd_call *call, const struct ed
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_analysis_plan next = *edit->plan;
     const struct evd_analysis *stored = evd_analysis_find(edit->plan, analysis_id(call, edit));
-    const struct evd_analysis analysis = {.id = analysis_id(call, edit),
-                                          .has_own_model = stored != NULL && edit->definition != NULL &&
-                                                           evd_analysis_keeps_own_model(stored, edit->definition),
-                                          .is_correlation_assumed =
-                                              evd_analysis_keeps_assumed_correlation(stored, edit->definition),
-                                          .version = edit->base_version + 1,
-                                          .definition = edit->definition,
-                                          .composed = edit->definition == NULL ? NULL : edit->definition->composed,
-                                          .number = evd_analysis_kept_number(stored, edit->definition),
-                                          .actor = call->caller,
-                                          .at = call->now_ms};
-    next.seq++;
+    struct evd_analysis analysis = {.id = analysis_id(call, edit),
+                                    .has_own_model = stored != NULL && edit->definition != NULL &&
+                                                     evd_analysis_keeps_own_model(stored, edit->definition),
+                                    .is_correlation_assumed =
+                                        evd_analysis_keeps_assumed_correlation(stored, edit->definition),
+                                    .version = edit->base_version + 1,
+                                    .definition = edit->definition,
+                                    .composed = edit->definition == NULL ? NULL : edit->definition->composed,
+                                    .actor = call->caller,
+                                    .at = call->now_ms};
+    if (edit->definition != NULL) {
+        analysis.number = evd_analysis_number_for(edit->plan, stored, edit->definition->name);
+        analysis.imported_exclusions = evd_imported_exclusions_kept(edit->plan, edit->definition, arena);
+    }
+    next.numbered_seq = ++next.seq;
     next.base = (struct evd_record){.id = evd_analysis_plan_id(call->ids.project, next.seq)};
     if (edit->sorting != NULL) {
         next.sorting = evd_arena_copy(arena, edit->sorting, sizeof *edit->sorting);

@@ -289,6 +289,7 @@ types:
       lastTimes: The last time that a cohort shares with its control is pooled.
       missingCodes: In some column, 999 and 9999 were read as missing.
       realCodes: In some column, they were read as numbers.
+      missingColumns: If both hold, the headings under which they were missing. Absent for more than 20.
 
 schemas:
   Recipe:

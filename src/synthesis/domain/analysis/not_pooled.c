@@ -75,6 +75,19 @@ static const struct evd_candidate **candidates_by_result(const struct evd_analys
     return of;
 }
 
+/* The manuscript prints it, so a review of animals has no participants. */
+static const char *omission_sentence(const struct evd_analysis_rules *rules, enum evd_omission_reason reason) {
+    static const char *const of_animals[] = {[EVD_OMITTED_NO_PARTICIPANTS] = "The number of animals is missing.",
+                                             [EVD_OMITTED_TOO_FEW_PARTICIPANTS] = "There must be at least one animal.",
+                                             [EVD_OMITTED_INTERVAL_OF_ONE] =
+                                                 "A confidence interval gives no standard deviation for one animal.",
+                                             [EVD_OMITTED_FRACTIONAL_SIZE] = "Events need a whole number of animals.",
+                                             [EVD_OMITTED_TOO_MANY_EVENTS] = "There are more events than animals."};
+    const bool has_own = rules->scope.subjects == EVD_SUBJECTS_ANIMALS && (size_t)reason < EVD_COUNT_OF(of_animals) &&
+                         of_animals[reason] != NULL;
+    return has_own ? of_animals[reason] : evd_omission_sentence(reason);
+}
+
 static struct evd_result_verdict verdict_of(const struct evd_placements *placed, const struct evd_analysis_study *view,
                                             const struct evd_study_result *result,
                                             const struct evd_candidate *candidate) {
@@ -98,7 +111,7 @@ static struct evd_result_verdict verdict_of(const struct evd_placements *placed,
             EVD_FIT_OTHER_MEASURE, "otherMeasure",
             evd_text_print(rules->arena, "Does not give the %s that is pooled.", rules->measure->name).bytes);
     if (result->reason != EVD_NOT_OMITTED)
-        return verdict(EVD_FIT_OTHER, "unusable", evd_omission_sentence(result->reason));
+        return verdict(EVD_FIT_OTHER, "unusable", omission_sentence(rules, result->reason));
     if (candidate != NULL && candidate->obstacle.reason != EVD_POOLED)
         return verdict_of_obstacle(candidate->obstacle, rules->arena);
     if (evd_text_equal(view->reason, EVD_TEXT("otherComparison"))) return verdict_without_pair(placed, other_arms);

@@ -377,6 +377,7 @@ static struct survey survey_of(const struct evd_analysis_plan *plan, const struc
         if (!form->has_results && form->tool_count == 0) continue;
         evd_sorted_names_for(&survey.names, plan, form->id, arena);
         struct evd_analysed_form shown = survey_form(&survey, form);
+        shown.bias_form = bias_form_for(form->id, data, arena);
         if (data->glossary != NULL) show_ids(data->glossary, form, &shown, arena);
         EVD_LIST_PUT(arena, view->forms, NULL, &shown);
     }

@@ -4,6 +4,7 @@
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
+#include "evidenced/synthesis/domain/definition/numbering.h"
 #include "evidenced/synthesis/domain/grade/evidence.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 
@@ -26,16 +27,6 @@ static struct evd_grade_definition *table_for(struct evd_grade_summary *summary,
     table->rows.items = EVD_NEW_ARRAY(arena, struct evd_grade_row, EVD_MOST_GRADE_ROWS);
     summary->proposals.items[summary->proposals.count++].definition = table;
     return table;
-}
-
-/* "Pain" for RevMan's "1.2 Pain". A dose, as in "2.5 mg", is followed by no capital. */
-static struct evd_text without_number(struct evd_text name) {
-    size_t at = 0, points = 0;
-    while (at < name.size_bytes && (name.bytes[at] == '.' || (name.bytes[at] >= '0' && name.bytes[at] <= '9')))
-        points += name.bytes[at++] == '.';
-    bool is_numbered = points == 1 && at + 2 < name.size_bytes && name.bytes[at] == ' ' && name.bytes[at + 1] >= 'A' &&
-                       name.bytes[at + 1] <= 'Z';
-    return is_numbered ? ((struct evd_text){name.bytes + at + 1, name.size_bytes - at - 1}) : name;
 }
 
 /* Adds the total to `totals`. An analysis by subgroups often has the same total as an earlier one. */
@@ -69,7 +60,8 @@ static struct evd_text outcome_name(const struct evd_pooling *pooling, struct ev
                                     struct evd_arena *arena) {
     const struct evd_analysis_definition *definition = pooling->view.analysis->definition;
     const struct evd_text title = evd_text_trim(definition->name),
-                          name = title.size_bytes > 0 ? without_number(title) : pooling->outcome;
+                          name = title.size_bytes > 0 ? evd_title_without_number(title, pooling->view.analysis->number)
+                                                      : pooling->outcome;
     bool is_time =
         definition->subgroups_within.value == EVD_WITHIN_TIME && evd_follow_up_of(subgroup).kind == EVD_FOLLOW_UP_DAYS;
     if (is_time && !evd_title_may_state_time(name, arena))

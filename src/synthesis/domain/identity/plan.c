@@ -156,6 +156,7 @@ struct evd_analysis_plan *evd_plan_without_ids(const struct evd_analysis_plan *p
     for (struct evd_analysis *each = copy->analyses.items; each < copy->analyses.items + copy->analyses.count; each++) {
         each->definition = evd_definition_without_ids(each->definition, arena);
         each->composed = NULL;
+        each->imported_exclusions = (struct evd_uuids){0};
     }
     memset(&copy->arm_dates, 0, sizeof copy->arm_dates);
     if (plan->outcome_sorting == NULL) return copy;

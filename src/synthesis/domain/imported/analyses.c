@@ -1,8 +1,8 @@
-#include "evidenced/domain/studies/origin.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "evidenced/synthesis/domain/analysis/proposals.h"
+#include "evidenced/synthesis/domain/definition/numbering.h"
 #include "evidenced/synthesis/domain/imported/questions.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
 #include "synthesis/domain/imported/mapping.h"
@@ -117,9 +117,9 @@ static void exclude(const struct evd_imported_project *project, const struct evd
                     struct evd_analysis_definition *definition, struct evd_arena *arena) {
     definition->exclusions.items = EVD_NEW_ARRAY(arena, struct evd_analysis_exclusion, given->left_out_count);
     for (size_t i = 0; i < given->left_out_count && i < EVD_LIMIT_ANALYSIS_DECISIONS; i++)
-        definition->exclusions.items[definition->exclusions.count++] =
-            (struct evd_analysis_exclusion){.study = evd_imported_report_id(project, given->left_out[i], 0),
-                                            .reason = EVD_TEXT(EVD_IMPORTED_EXCLUSION)};
+        definition->exclusions.items[definition->exclusions.count++] = (struct evd_analysis_exclusion){
+            .study = evd_imported_report_id(project, given->left_out[i], 0),
+            .reason = EVD_TEXT("The imported review has its result only in another comparison")};
 }
 
 static struct evd_analysis_definition *definition_of(const struct evd_imported_project *project,
@@ -191,6 +191,14 @@ static void list_critical(struct evd_imported_project *project, const struct evd
     evd_imported_project_omit(project, omission, arena);
 }
 
+static struct evd_uuids excluded_studies(const struct evd_analysis_definition *definition, struct evd_arena *arena) {
+    const struct evd_uuids studies = {EVD_NEW_ARRAY(arena, evd_uuid, definition->exclusions.count),
+                                      definition->exclusions.count};
+    for (size_t i = 0; i < studies.count; i++)
+        studies.items[i] = definition->exclusions.items[i].study;
+    return studies;
+}
+
 /* `given` has no subgroups and no published total for a proposed analysis. The result is in `scratch`. */
 static const struct evd_pooling *add_analysis(struct evd_imported_project *project,
                                               struct evd_analysis_definition *definition,
@@ -203,6 +211,9 @@ static const struct evd_pooling *add_analysis(struct evd_imported_project *proje
     *analysis = (struct evd_analysis){.id = evd_made_id("analysis", project->form, project->form, at),
                                       .version = 1,
                                       .definition = definition,
+                                      .number = given->number.size_bytes > 0 ? evd_leading_number(definition->name)
+                                                                             : (struct evd_text){0},
+                                      .imported_exclusions = excluded_studies(definition, arena),
                                       .is_correlation_assumed = definition->row_correlation.size_bytes > 0};
     *planned = (struct evd_planned_analysis){
         .number = given->number, .totals = EVD_NEW_ARRAY(arena, struct evd_compared_total, 1 + given->subgroup_count)};
@@ -493,6 +504,7 @@ void evd_imported_analyses_plan(struct evd_imported_project *project, const stru
     struct evd_analysis_proposals proposals = {0};
     project->plan =
         (struct evd_analysis_plan){.seq = 1,
+                                   .numbered_seq = 1,
                                    .sorting = sorter.sorting,
                                    .analyses.items = EVD_NEW_ARRAY(arena, struct evd_analysis, EVD_LIMIT_ANALYSES),
                                    .outcome_sorting = sort_outcomes(project, data, arena)};

@@ -2,42 +2,17 @@
 #include "evidenced/synthesis/domain/manuscript/analyses.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/synthesis/domain/definition/numbering.h"
 
-#include <string.h>
-
-/* The "1.2" of "1.2 Pain". Empty for another title. */
-static struct evd_text number_in(struct evd_text title) {
-    if (title.size_bytes == 0) return (struct evd_text){0};
-    size_t digits = strspn(title.bytes, "0123456789"), size_bytes = strspn(title.bytes, "0123456789.");
-    bool is_number = digits > 0 && size_bytes > digits + 1 && title.bytes[size_bytes] == ' ';
-    return is_number ? (struct evd_text){title.bytes, size_bytes} : (struct evd_text){0};
-}
-
-struct evd_text evd_analysis_kept_number(const struct evd_analysis *stored,
-                                         const struct evd_analysis_definition *next) {
-    if (stored == NULL || next == NULL || number_in(next->name).size_bytes > 0) return (struct evd_text){0};
-    return stored->number.size_bytes > 0 ? stored->number : number_in(stored->definition->name);
-}
-
-/*
- * Do the titles begin with distinct analysis numbers? A title may also begin with a dose, so the first must be 1.1
- * unless the review came with its numbers.
- */
+/* Has any a stored number, and no two the same? A file may repeat one. */
 static bool have_own_numbers(struct evd_written_analyses analyses) {
-    for (size_t i = 0; i < analyses.count; i++)
+    bool has_number = false;
+    for (size_t i = 0; i < analyses.count; i++) {
+        has_number |= analyses.items[i].number.size_bytes > 0;
         for (size_t at = 0; at < i && analyses.items[i].number.size_bytes > 0; at++)
             if (evd_text_equal(analyses.items[at].number, analyses.items[i].number)) return false;
-    if (analyses.count == 0) return false;
-    const struct evd_text first = analyses.items[0].number;
-    return analyses.are_imported ? first.size_bytes > 0 : evd_text_equal(first, EVD_TEXT("1.1"));
-}
-
-/* The 4 of "4.8", or 0. */
-static uint64_t group_of(struct evd_text number) {
-    uint64_t group;
-    if (number.size_bytes == 0) return 0;
-    const struct evd_text digits = {number.bytes, strspn(number.bytes, "0123456789")};
-    return evd_text_to_u64(digits, &group) ? group : 0;
+    }
+    return has_number;
 }
 
 /*
@@ -109,15 +84,13 @@ static void take_own_numbers(struct evd_written_analyses analyses, struct evd_ar
     unsigned long long last_group = 0;
     size_t added = 0;
     for (const struct evd_written_analysis *each = analyses.items; each < end; each++)
-        if (group_of(each->number) > last_group) last_group = group_of(each->number);
+        if (evd_analysis_group_of(each->number) > last_group) last_group = evd_analysis_group_of(each->number);
     for (struct evd_written_analysis *each = analyses.items; each < end; each++) {
         if (each->number.size_bytes == 0) {
             each->number = evd_text_print(arena, "%llu.%zu", last_group + 1, ++added);
             continue;
         }
-        const size_t skipped = each->kept_number.size_bytes > 0 ? 0 : each->number.size_bytes + 1;
-        each->title = (struct evd_text){each->title.bytes + skipped, each->title.size_bytes - skipped};
-        each->number = evd_text_copy(arena, each->number);
+        each->title = evd_title_without_number(each->title, each->number);
     }
 }
 
@@ -140,10 +113,8 @@ static void sort_by_place(struct evd_written_analyses analyses, struct evd_arena
 void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena) {
     struct evd_written_analysis *const end = analyses.items + analyses.count;
     bool has_main = false;
-    for (struct evd_written_analysis *each = analyses.items; each < end; each++) {
+    for (struct evd_written_analysis *each = analyses.items; each < end; each++)
         has_main |= each->role == EVD_ANALYSIS_MAIN;
-        each->number = each->kept_number.size_bytes > 0 ? each->kept_number : number_in(each->title);
-    }
     const bool are_numbered = have_own_numbers(analyses);
     if (are_numbered) take_own_numbers(analyses, arena);
     for (struct evd_written_analysis *each = analyses.items; !has_main && each < end; each++)

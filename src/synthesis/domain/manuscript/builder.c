@@ -186,11 +186,13 @@ void evd_builder_strong(struct evd_builder *builder, const char *format, ...) {
     add_marked(builder, EVD_RUN_STRONG, text);
 }
 
-static void add_gap(struct evd_builder *builder, enum evd_gap_place place, evd_uuid id, struct evd_text text) {
+static struct evd_manuscript_run *add_gap(struct evd_builder *builder, enum evd_gap_place place, evd_uuid id,
+                                          struct evd_text text) {
     struct evd_manuscript_run *run = add_marked(builder, EVD_RUN_GAP, text);
     assert(run != NULL);
     run->place = evd_name_of((int)place);
     run->place_id = id;
+    return run;
 }
 
 void evd_builder_gap(struct evd_builder *builder, enum evd_gap_place place, const char *format, ...) {
@@ -203,6 +205,10 @@ void evd_builder_gap_at(struct evd_builder *builder, enum evd_gap_place place, e
     struct evd_text text;
     FORMAT_TEXT(text, builder, format);
     add_gap(builder, place, id, text);
+}
+
+void evd_builder_warning(struct evd_builder *builder, enum evd_gap_place place, const char *text) {
+    add_gap(builder, place, (evd_uuid){0}, evd_text_from(text))->is_for_readers = true;
 }
 
 void evd_builder_refer(struct evd_builder *builder, const char *id) {
@@ -231,6 +237,7 @@ static int64_t add_reference(struct evd_builder *builder, struct evd_manuscript_
     *listed = (struct evd_manuscript_reference){.number = (int64_t)builder->manuscript->references.count,
                                                 .text = line_of(builder, work.text),
                                                 .study = work.study,
+                                                .retraction_mark = work.retraction_mark,
                                                 .fields = printable_fields(builder, work.fields)};
     if (work.doi.size_bytes > 0) listed->doi = line_of(builder, work.doi);
     return listed->number;
@@ -588,7 +595,8 @@ static void resolve(struct evd_manuscript *manuscript, struct evd_manuscript_run
         if (is_reference) runs[i].text = name_of(manuscript, runs[i].target);
         if (is_reference && runs[i].text.bytes == NULL)
             runs[i] = (struct evd_manuscript_run){.kind = evd_name_of(EVD_RUN_GAP),
-                                                  .text = EVD_TEXT(EVD_GAP_NOT_SHOWN),
+                                                  .text = EVD_TEXT("[not shown]"),
+                                                  .is_for_readers = true,
                                                   .place = evd_name_of(EVD_PLACE_AUTHORS)};
         manuscript->gap_count += runs[i].kind.value == EVD_RUN_GAP;
     }

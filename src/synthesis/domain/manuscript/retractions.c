@@ -14,7 +14,7 @@ enum { MOST_NAMED_STUDIES = 5 };
 
 struct evd_text evd_retraction_of_reference(struct evd_retraction_status status) {
     if (status.is_replaced) return EVD_TEXT("Retracted and replaced.");
-    return status.is_retracted ? EVD_TEXT(EVD_REFERENCE_RETRACTED) : EVD_TEXT("");
+    return status.is_retracted ? EVD_TEXT("Retracted.") : EVD_TEXT("");
 }
 
 /* "A 2001, which has a retracted report," or "all 3 studies with a retracted report (A 2001, B 2002 and C 2003),". */

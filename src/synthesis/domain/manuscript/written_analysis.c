@@ -228,7 +228,7 @@ static void count_studies(struct evd_written_analysis *written, const struct evd
         const struct evd_text reason = view->studies.items[i].reason;
         if (reason.size_bytes == 0)
             written->with_rows++;
-        else if (evd_text_equal(reason, EVD_TEXT("notReported")))
+        else if (evd_analysis_study_lacks_outcome(&view->studies.items[i]))
             written->without_outcome++;
         else if (evd_text_equal(reason, EVD_TEXT("notSought")))
             written->has_unsought = true;
@@ -253,12 +253,14 @@ static size_t find_excluded(const struct evd_analysis_result *view, bool by_impo
          study < view->studies.items + view->studies.count; study++) {
         if (!evd_text_equal(study->reason, EVD_TEXT("excluded"))) continue;
         struct evd_text reason = {0};
+        bool is_imported = false;
         for (size_t i = 0; i < definition->exclusions.count; i++) {
             const evd_uuid id = definition->exclusions.items[i].study;
-            if (evd_uuid_equal(id, study->id) || evd_uuids_contain(study->excluded_reports, id))
-                reason = evd_text_trim(definition->exclusions.items[i].reason);
+            if (!evd_uuid_equal(id, study->id) && !evd_uuids_contain(study->excluded_reports, id)) continue;
+            reason = evd_text_trim(definition->exclusions.items[i].reason);
+            is_imported = evd_uuids_contain(view->analysis->imported_exclusions, id);
         }
-        if (evd_text_equal(reason, EVD_TEXT(EVD_IMPORTED_EXCLUSION)) == by_import)
+        if (is_imported == by_import)
             found[count++] = (struct excluded){
                 .label = study->label, .reason = evd_meta_name(evd_name_without_stop(reason), "not given", arena)};
     }
@@ -322,6 +324,7 @@ struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report
     const struct keeping keeping = {.written = &written, .arena = arena, .scratch = scratch};
     struct evd_buffer out;
     evd_buffer_init(&out, scratch, 4 * EVD_KIB);
+    written.number = keep(keeping, view->analysis->number);
     keep_results(keeping, report, view, &out);
     keep_subject(keeping, report);
     keep_plots(keeping, report, renderer->analysis(report, scratch));

@@ -83,9 +83,12 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
     screening->with_token += votes->has_token_vote || is_settled_by_token;
     if (votes->has_token_vote) return;
     struct evd_uuids authors = {EVD_NEW_ARRAY(scratch, evd_uuid, entry->votes.count), 0};
-    for (size_t i = 0; i < entry->votes.count; i++)
-        if (evd_vote_counts(&entry->votes.items[i], profile))
-            authors.items[authors.count++] = entry->votes.items[i].reviewer;
+    bool has_maybe = false;
+    for (size_t i = 0; i < entry->votes.count; i++) {
+        if (!evd_vote_counts(&entry->votes.items[i], profile)) continue;
+        authors.items[authors.count++] = entry->votes.items[i].reviewer;
+        has_maybe |= entry->votes.items[i].unsure;
+    }
     if (authors.count == 0) {
         screening->without_votes += !votes->is_imported;
         return;
@@ -93,6 +96,7 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
     add_work(&screening->team, authors, screening->ratings.counters->arena);
     if (!is_settled_by_token) add_settlement(screening, votes, profile, outcome);
     screening->adopted += votes->is_adopted;
+    screening->with_maybe += has_maybe;
     screening->informed += votes->is_informed;
 }
 

@@ -97,11 +97,12 @@ struct evd_run_value evd_run_value_of(const struct evd_value_line *line, struct 
     return value;
 }
 
-const char *evd_run_value_counts(const struct evd_run_value *value, struct evd_arena *arena) {
+const char *evd_run_value_counts(const struct evd_run_value *value, const char *subject, struct evd_arena *arena) {
     const char *studies = value->studies == 0 ? "" : evd_count_studies((size_t)value->studies, arena);
     if (value->participants == 0) return studies;
-    return evd_text_print(arena, "%s%s%s participant%s", studies, value->studies == 0 ? "" : " and ",
-                          evd_count_digits((size_t)value->participants, arena), value->participants == 1 ? "" : "s")
+    return evd_text_print(arena, "%s%s%s %s%s", studies, value->studies == 0 ? "" : " and ",
+                          evd_count_digits((size_t)value->participants, arena), subject,
+                          value->participants == 1 ? "" : "s")
         .bytes;
 }
 
@@ -110,7 +111,7 @@ const char *evd_run_value_counts(const struct evd_run_value *value, struct evd_a
 /* Accepts NULL. */
 static struct evd_text printed(const struct evd_run_value *value, struct evd_arena *arena) {
     if (value == NULL) return (struct evd_text){0};
-    const char *counts = evd_run_value_counts(value, arena);
+    const char *counts = evd_run_value_counts(value, "participant", arena);
     return evd_text_print(arena, EVD_TEXT_FMT "%s%s", EVD_TEXT_ARG(value->text), counts[0] == '\0' ? "" : ", from ",
                           counts);
 }

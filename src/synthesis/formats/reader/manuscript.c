@@ -1,8 +1,6 @@
 /* The manuscript in the reader's page, without what is meant for its authors. */
 #include "evidenced/records/list.h"
-#include "evidenced/synthesis/domain/manuscript/left_out.h"
-#include "evidenced/synthesis/domain/manuscript/results/outside.h"
-#include "evidenced/synthesis/domain/manuscript/retractions.h"
+#include "evidenced/synthesis/migrations/readers/old_manuscripts.h"
 #include "synthesis/formats/reader/writer.h"
 
 /* What is not for readers. */
@@ -24,8 +22,7 @@ static bool is_open_work(const struct evd_manuscript_run *run) {
 
 /* A reader is told what is left out or outdated, but not what the authors still have to do. */
 static bool is_for_readers(const struct evd_manuscript_run *gap) {
-    return gap->left_out.size_bytes > 0 || evd_text_equal(gap->text, EVD_TEXT(EVD_GAP_NOT_SHOWN)) ||
-           evd_text_equal(gap->text, EVD_TEXT("[" EVD_GAP_OUTDATED_RUN "]"));
+    return gap->left_out.size_bytes > 0 || gap->is_for_readers || evd_old_gap_is_for_readers(gap);
 }
 
 static const char *gap_text(const struct evd_manuscript_run *run) {
@@ -181,11 +178,18 @@ static void write_figure(const struct evd_page_writer *writer, const struct evd_
 /* Sections. */
 
 /* The page has a mark of its own, which also shows later retractions. */
-static struct evd_text without_mark(struct evd_text reference) {
-    static const struct evd_text mark = EVD_TEXT_INIT(" " EVD_REFERENCE_RETRACTED);
-    if (reference.size_bytes < mark.size_bytes) return reference;
-    const struct evd_text rest = {reference.bytes, reference.size_bytes - mark.size_bytes};
-    return memcmp(rest.bytes + rest.size_bytes, mark.bytes, mark.size_bytes) == 0 ? rest : reference;
+static struct evd_text without_mark(const struct evd_page_writer *writer,
+                                    const struct evd_manuscript_reference *reference) {
+    const struct evd_text text = reference->text,
+                          mark = reference->retraction_mark.size_bytes > 0
+                                     ? reference->retraction_mark
+                                     : evd_old_retraction_mark(writer->content->software_version);
+    if (mark.size_bytes == 0 || text.size_bytes <= mark.size_bytes) return text;
+    const struct evd_text rest = {text.bytes, text.size_bytes - mark.size_bytes - 1};
+    return rest.bytes[rest.size_bytes] == ' ' &&
+                   memcmp(rest.bytes + rest.size_bytes + 1, mark.bytes, mark.size_bytes) == 0
+               ? rest
+               : text;
 }
 
 static void write_references(const struct evd_page_writer *writer) {
@@ -195,7 +199,7 @@ static void write_references(const struct evd_page_writer *writer) {
         const struct evd_manuscript_reference *reference = &writer->manuscript->references.items[i];
         const struct evd_page_report *report = evd_page_reports_of(writer, reference->study);
         evd_buffer_print(out, "<li id=\"reference_%lld\">", (long long)reference->number);
-        const struct evd_text text = without_mark(reference->text);
+        const struct evd_text text = without_mark(writer, reference);
         const bool is_retracted =
             text.size_bytes < reference->text.size_bytes || (report != NULL && report->is_retracted);
         evd_html_text(out, "<bdi>", text, "</bdi>");

@@ -5,7 +5,7 @@
 #include "evidenced/domain/forms/measure.h"
 #include "synthesis/formats/sheets/apply/apply.h"
 
-enum { SHOWN_BYTES = 60 };
+enum { SHOWN_BYTES = 60, MOST_NAMED_COLUMNS = 20 /* as syrf_reading holds */ };
 
 static bool has_missing_code(const struct evd_syrf *syrf, size_t column) {
     for (size_t at = 0; at < syrf->studies.count; at++)
@@ -43,6 +43,17 @@ static struct evd_text ask_about_code(struct evd_syrf *syrf, struct evd_imported
                           EVD_TEXT_ARG(evd_buffer_text(&headings)));
 }
 
+/* A partial list would be untrue, so it names none if they are too many. */
+static void name_missing_columns(struct evd_syrf *syrf, struct coded_columns columns,
+                                 struct evd_syrf_reading *reading) {
+    struct evd_texts names = {EVD_NEW_ARRAY(syrf->reader.arena, struct evd_text, columns.count), 0};
+    for (size_t *column = columns.items; column < columns.items + columns.count; column++)
+        if (syrf->has_missing_codes[*column])
+            names.items[names.count++] =
+                evd_text_copy(syrf->reader.arena, evd_text_cut(syrf->header->names[*column], EVD_LIMIT_NAME_BYTES));
+    if (names.count <= MOST_NAMED_COLUMNS) reading->missing_columns = names;
+}
+
 /* SyRF demands a number even where a paper has none, so teams agree on a code. But 999 can also be a real mean. */
 static void ask_about_codes(struct evd_syrf *syrf) {
     static struct evd_imported_option options[] = {OPTION("missing", "A missing value"),
@@ -63,6 +74,7 @@ static void ask_about_codes(struct evd_syrf *syrf) {
         reading->has_missing_codes |= syrf->has_missing_codes[*column];
         reading->has_real_codes |= !syrf->has_missing_codes[*column];
     }
+    if (reading->has_real_codes) name_missing_columns(syrf, columns, reading);
 }
 
 static bool asks_for_shams(const struct evd_definition *form) {

@@ -154,7 +154,9 @@ static struct evd_cited_studies read_references(struct evd_manuscript_reading *r
                 reference_of(reading, &batch.studies[i], list->studies.items[done].label);
             const struct evd_retraction_status status =
                 evd_retraction_status_at(&batch.studies[i], evd_stamp_ms(reading->report->request.stamp));
-            reference.text = evd_names_join(reference.text, " ", evd_retraction_of_reference(status), arena);
+            const struct evd_text mark = evd_retraction_of_reference(status);
+            reference.text = evd_names_join(reference.text, " ", mark, arena);
+            if (status.is_retracted && !status.is_replaced) reference.retraction_mark = mark;
             evd_builder_add_source(reading->builder, reference);
             if (!list->is_of_exclusions)
                 evd_retraction_facts_add(
@@ -251,7 +253,6 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
         written->open_findings = count_open_findings(reading->checks, written->id);
         written->is_primary = is_of_primary_outcome(&reading->report->methods, stored->items[i].definition);
         written->main_id = evd_analysis_main_of(stored->plan, stored->items[i].definition);
-        written->kept_number = stored->items[i].number;
         size_bytes += written->size_bytes;
     }
     for (size_t i = 0; i < reading->analyses.count; i++)

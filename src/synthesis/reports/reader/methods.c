@@ -79,6 +79,7 @@ struct evd_report_methods *evd_report_methods_new(struct evd_call *call, struct 
         struct evd_methods_screening *screening = &methods->screenings[i];
         draft->decisions[i] = evd_decision_copy_new(call, evd_copy_walk_id(studies), profile->base.id, arena);
         screening->is_full_text = i > 0 || !rules->screens;
+        screening->maybes_conflict = profile->agreement->unsure_is_conflict;
         const struct evd_stage_rules *stage = stage_of(rules->workflow, profile);
         if (stage != NULL) evd_stopping_report_init(&screening->priority, stage, arena);
         screening->ratings = (struct evd_rating_table){.id = profile->base.id, .counters = &draft->counters};

@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/synthesis/migrations/readers/old_numbers.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/glossary.h"
@@ -20,7 +21,13 @@ const struct evd_analysis_plan *evd_analysis_plan_at(struct evd_call *call, cons
         .in = EVD_IN_ANALYSIS_PLAN, .id_of = evd_analysis_plan_id, .is_whole = is_whole_plan};
     struct evd_analysis_plan *empty = EVD_NEW(evd_call_arena(call), struct evd_analysis_plan);
     empty->sorting = EVD_NEW(evd_call_arena(call), struct evd_arm_sorting);
-    return evd_numbered_record_at(call, &records, head == NULL ? 0 : head->seq, cut, empty);
+    const struct evd_analysis_plan *plan =
+        evd_numbered_record_at(call, &records, head == NULL ? 0 : head->seq, cut, empty);
+    if (plan == NULL || !evd_plan_lacks_numbers(plan)) return plan;
+    const struct evd_project *project;
+    EVD_WANT(call, PROJECT, call->ids.project, &project);
+    evd_reader_fetch(call);
+    return evd_plan_with_numbers(plan, project == NULL ? NULL : project->origin, evd_call_arena(call));
 }
 
 const struct evd_analysis_plan *evd_analysis_plan_read(struct evd_call *call, evd_stamp cut) {

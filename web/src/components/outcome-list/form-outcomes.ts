@@ -2,7 +2,6 @@
 import { useProject } from '../../api/context';
 import { BRIEFLY, explainStale, type ProjectApi } from '../../api/project-api';
 import { refreshReads, useRead } from '../../api/query';
-import { judgesBias } from '../../rules/outcome-table';
 import { isSameList, outcomesIn, withReleasedDirection, type ListedOutcome } from './listed-outcome';
 
 /** Of the form's published version. */
@@ -14,7 +13,6 @@ export type FormOutcomes = {
   question?: string;
   outcomes: ListedOutcome[];
   hasSubgroups: boolean;
-  judgesBias: boolean;
 };
 
 export async function readFormOutcomes(
@@ -32,7 +30,6 @@ export async function readFormOutcomes(
     question: list?.id,
     outcomes: outcomesIn(list),
     hasSubgroups: questions.some(({ measures }) => measures === 'subgroup'),
-    judgesBias: questions.some(judgesBias),
   };
 }
 

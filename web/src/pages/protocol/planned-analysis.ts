@@ -1,20 +1,13 @@
 // An analysis of a listed outcome, defined before any study has results. Pure.
 import type { Schemas } from '@evidenced/client';
 import type { FormOutcomes } from '../../components/outcome-list/form-outcomes';
-import {
-  biasFormFor,
-  comparesArms,
-  hasUnit,
-  interventionNamed,
-  measureOf,
-  withIntervention,
-} from '../../rules/analysis';
+import { comparesArms, hasUnit, interventionNamed, measureOf, withIntervention } from '../../rules/analysis';
 import { EFFECT_MEASURES, type EffectMeasure } from '../../rules/effect-measures';
 import { basisOfAnalysis } from '../../rules/outcome-meaning';
 
 type Measure = Schemas['EffectMeasure'];
 type Sorting = Schemas['ArmSorting'];
-export type ListedOutcome = { form: string; biasForm?: string; label: string } & Schemas['ListedOutcome'];
+export type ListedOutcome = { form: string; label: string } & Schemas['ListedOutcome'];
 export type Plan = { outcome: ListedOutcome; time: string; measure: Measure; intervention: string; comparator: string };
 
 const measuresFrom = (source: EffectMeasure['source'], among: readonly EffectMeasure[] = EFFECT_MEASURES): Measure[] =>
@@ -48,11 +41,8 @@ export function measuresOf({ type, event, direction, unit }: ListedOutcome): Mea
 }
 
 export function plannableOutcomes(forms: FormOutcomes[]): ListedOutcome[] {
-  const judging = forms.map(({ form, judgesBias }) => ({ id: form, judgesBias }));
   return forms
-    .flatMap(({ form, outcomes }) =>
-      outcomes.map(({ label, outcome }) => ({ form, biasForm: biasFormFor(form, judging), label, ...outcome })),
-    )
+    .flatMap(({ form, outcomes }) => outcomes.map(({ label, outcome }) => ({ form, label, ...outcome })))
     .filter(({ type }) => MEASURES_OF[type].length > 0);
 }
 
@@ -60,7 +50,7 @@ export function plannableOutcomes(forms: FormOutcomes[]): ListedOutcome[] {
 const nameWithTime = (name: string, time: string) =>
   !time ? name : /^\d[^A-Z(]*$/.test(time) ? `${name} at ${time}` : `${name} (${time})`;
 
-/** It has no direction of its own, so it follows the listed outcome's. */
+/** It has no direction of its own, so it follows the listed outcome's. The daemon chooses its form for risk of bias. */
 export function plannedAnalysis(
   { outcome, time, measure, intervention, comparator }: Plan,
   stored: Sorting,
@@ -72,7 +62,6 @@ export function plannedAnalysis(
   const definition: Schemas['AnalysisDefinition'] = {
     name: nameWithTime(outcome.label, time),
     formId: outcome.form,
-    biasFormId: outcome.biasForm,
     interventionId: sorting && interventionNamed(sorting, intervention)!.id,
     comparatorId: sorting && interventionNamed(sorting, comparator)!.id,
     outcomes: [outcome.label],

@@ -65,10 +65,9 @@ struct evd_written_analysis {
     int64_t open_findings;
     struct evd_text without_retracted; /* the result, as a sentence; empty without retracted studies */
     struct evd_studies_not_pooled not_pooled;
-    evd_uuid main_id;            /* see evd_analysis_main_of */
-    struct evd_text kept_number; /* see evd_analysis_kept_number */
+    evd_uuid main_id; /* see evd_analysis_main_of */
     /* Set by evd_analyses_number: */
-    struct evd_text number;
+    struct evd_text number;                  /* until then the stored one, which may be empty */
     const struct evd_written_analysis *main; /* to which it belongs, or NULL */
     bool repeats_total;                      /* of that one */
     bool is_duplicate;                       /* of that one: the same title, studies, methods and results */
@@ -89,10 +88,9 @@ struct evd_written_analyses {
 };
 
 /**
- * Sort them, the main analyses of primary outcomes first, then the other main ones, and number them from 1. If the
- * titles begin with numbers of their own, as in "1.2 Pain", they keep their order and those numbers, and any without
- * one form a further group. If none is main, all become so. One that belongs to another loses its funnel plot and its
- * tests.
+ * Sort them, the main analyses of primary outcomes first, then the other main ones, and number them from 1. If any has
+ * a stored number, such as "1.2", they keep their order and those numbers, and any without one form a further group. If
+ * none is main, all become so. One that belongs to another loses its funnel plot and its tests.
  */
 void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena);
 
@@ -105,11 +103,5 @@ void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd
 
 /** A section for each analysis, and one on reporting bias. Nothing without analyses. */
 void evd_analyses_write_results(struct evd_written_analyses analyses, struct evd_builder *builder);
-
-/**
- * The number that an analysis keeps when it gets the definition `next`: "1.2" if "1.2 Pain" becomes "Pain at rest".
- * Empty if the new name has a number, if it never had one, or if either argument is NULL. Borrows from `stored`.
- */
-struct evd_text evd_analysis_kept_number(const struct evd_analysis *stored, const struct evd_analysis_definition *next);
 
 #endif

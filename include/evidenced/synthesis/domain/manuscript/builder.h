@@ -99,6 +99,9 @@ void evd_builder_gap(struct evd_builder *builder, enum evd_gap_place place, cons
 void evd_builder_gap_at(struct evd_builder *builder, enum evd_gap_place place, evd_uuid id, const char *format, ...)
     EVD_PRINTF(4);
 
+/** A gap that a version's page shows to readers as it is, because it warns them too. */
+void evd_builder_warning(struct evd_builder *builder, enum evd_gap_place place, const char *text);
+
 /** The label of a table or figure, or the title of a section. It may come later, but it must come. */
 void evd_builder_refer(struct evd_builder *builder, const char *id);
 

@@ -9,9 +9,6 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/records/manuscript.h"
 
-/* The text of a cross-reference to such a part. */
-#define EVD_GAP_NOT_SHOWN "[not shown]"
-
 /** The gap "[Left out: WHAT. WHY]", for the authors to settle. `why` is a sentence. */
 struct evd_manuscript_run evd_left_out_gap(struct evd_text what, struct evd_text why, struct evd_arena *arena);
 

@@ -6,8 +6,6 @@
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "evidenced/synthesis/domain/manuscript/builder.h"
 
-#define EVD_REFERENCE_RETRACTED "Retracted." /* ends the reference of a retracted report */
-
 struct evd_retraction_coverage {
     const struct evd_retraction_check *check; /* NULL: the project was compared with no list */
     int64_t ended_at; /* when the project moved to a server without a list; 0: new studies are still looked up */

@@ -26,6 +26,8 @@ struct evd_methods_screening {
     struct evd_methods_team team;
     int64_t by_adjudicator, by_consensus, by_majority, by_changed_vote, by_withdrawn_vote, overruled, adopted;
     int64_t other_doubts;  /* adjudicated, although no reviewers disagreed */
+    int64_t with_maybe;    /* decided, and a Maybe is among the votes that count */
+    bool maybes_conflict;  /* Maybes alone include no study */
     int64_t without_votes; /* decided here, but by no reviewer */
     int64_t with_token;    /* decided, and a program sent a vote or the adjudication */
     int64_t removed;       /* at this step, without a final outcome */

@@ -29,8 +29,8 @@ const char *evd_value_line_fault(const struct evd_value_line *line);
 /** The value of a line that has no fault, wholly in the arena. The caller sets its place. */
 struct evd_run_value evd_run_value_of(const struct evd_value_line *line, struct evd_arena *arena);
 
-/** "14 studies and 1,200 participants", as far as the value states them. May be empty. */
-const char *evd_run_value_counts(const struct evd_run_value *value, struct evd_arena *arena);
+/** "14 studies and 1,200 participants" for the subject "participant", as far as the value states them. May be empty. */
+const char *evd_run_value_counts(const struct evd_run_value *value, const char *subject, struct evd_arena *arena);
 
 /**
  * Every value and file of either run: those of `after` in their order, then the deleted ones. A value has changed if

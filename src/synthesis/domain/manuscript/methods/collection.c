@@ -296,7 +296,15 @@ static void write_items(const struct evd_methods *methods, struct evd_builder *b
 }
 
 static void add_syrf_codes(const struct evd_syrf_reading *syrf, struct evd_builder *builder) {
-    if (syrf->has_missing_codes && syrf->has_real_codes) {
+    const struct evd_texts columns = syrf->missing_columns;
+    if (columns.count > 0) {
+        evd_builder_print(builder, "Entries of 999 or 9999 were read as missing values in the column%s ",
+                          columns.count == 1 ? "" : "s");
+        for (size_t i = 0; i < columns.count; i++)
+            evd_builder_print(builder, "%s“" EVD_TEXT_FMT "”", evd_list_separator(i, columns.count),
+                              EVD_TEXT_ARG(columns.items[i]));
+        evd_builder_print(builder, ", and as real numbers elsewhere. ");
+    } else if (syrf->has_missing_codes && syrf->has_real_codes) {
         evd_builder_print(builder, "Entries of 999 or 9999 were read as missing values in some columns, and as real "
                                    "numbers in others. ");
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Name the columns in which they were read as missing. ");

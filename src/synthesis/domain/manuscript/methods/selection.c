@@ -48,6 +48,13 @@ static void add_agreement(const struct evd_methods_screening *screening, struct 
                           "Say whether they had.");
 }
 
+static void add_maybe_rule(const struct evd_methods_screening *screening, struct evd_builder *builder) {
+    if (screening->with_maybe == 0) return;
+    evd_builder_print(builder, "A vote of Maybe counted as a vote to include, %s. ",
+                      screening->maybes_conflict ? "but Maybes alone needed a further decision"
+                                                 : "even if nobody voted Include");
+}
+
 static void add_settlements(const struct evd_methods_screening *screening, struct evd_builder *builder) {
     const struct evd_share settled[] = {{"by a person who had not voted", screening->by_adjudicator},
                                         {"by a consensus that one of the reviewers recorded", screening->by_consensus},
@@ -96,6 +103,7 @@ static void add_screening(const struct evd_methods *methods, const struct evd_me
                           "Blinding hides your colleagues' votes on some undecided records", screening->hidden,
                           hides_priority ? "They are left out, and so is the description of priority screening."
                                          : "They are left out.");
+    add_maybe_rule(screening, builder);
     add_agreement(screening, builder);
     evd_prose_counted(builder, "On some records a reviewer could see a colleague's vote before voting",
                       screening->informed,

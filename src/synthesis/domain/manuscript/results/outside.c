@@ -90,9 +90,14 @@ static bool has_values_in(const struct evd_script_result *script, int place) {
     return false;
 }
 
+static bool is_of_animals(struct evd_builder *builder) {
+    return evd_builder_scope(builder)->subjects == EVD_SUBJECTS_ANIMALS;
+}
+
 /* An old result has one value, without a term. */
 static void write_sentence(const struct evd_run_value *value, struct evd_builder *builder) {
-    const char *counts = evd_run_value_counts(value, evd_builder_arena(builder));
+    const char *counts =
+        evd_run_value_counts(value, is_of_animals(builder) ? "animal" : "participant", evd_builder_arena(builder));
     if (value->term.size_bytes == 0)
         evd_builder_print(builder, "%s. ", value->text.bytes);
     else
@@ -121,10 +126,14 @@ static void write_references(const struct section *section) {
     if (count > 0) evd_builder_print(section->builder, " show%s this analysis. ", count == 1 ? "s" : "");
 }
 
+static void warn_of_outdated(struct evd_builder *builder) {
+    evd_builder_warning(builder, EVD_PLACE_ANALYSES,
+                        "This result is outdated: the data have changed since it was computed. ");
+}
+
 /* A table or figure may be read far from the section's own gap. */
 static void write_outdated_mark(const struct section *section, int place) {
-    if (section->script->is_outdated && place == EVD_SHOWN_IN_SUPPLEMENT)
-        evd_builder_gap(section->builder, EVD_PLACE_ANALYSES, EVD_GAP_OUTDATED_RUN " ");
+    if (section->script->is_outdated && place == EVD_SHOWN_IN_SUPPLEMENT) warn_of_outdated(section->builder);
 }
 
 static void write_caption(const struct section *section, struct evd_text name, struct evd_text caption, int place) {
@@ -197,7 +206,8 @@ static void write_supplement_values(const struct section *section) {
     evd_builder_print(builder, "Estimates of “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(section->name));
     evd_builder_headings(builder, (const char *const[]){"Result", "Estimate", NULL});
     if (has_studies) evd_builder_text_cell(builder, EVD_TEXT("Studies"));
-    if (has_participants) evd_builder_text_cell(builder, EVD_TEXT("Participants"));
+    if (has_participants)
+        evd_builder_text_cell(builder, is_of_animals(builder) ? EVD_TEXT("Animals") : EVD_TEXT("Participants"));
     for (const struct evd_run_value *value = first; value < end; value++) {
         if (value->place.value != EVD_SHOWN_IN_SUPPLEMENT) continue;
         evd_builder_row(builder);
@@ -222,7 +232,7 @@ static void write_result(const struct evd_synthesis_result *result, struct evd_b
     const struct section section = {
         .result = result, .script = script, .name = name_of(result, builder), .builder = builder};
     evd_builder_section(builder, 3, evd_builder_id(builder, "outside", result->synthesis->id), section.name);
-    if (script->is_outdated) evd_builder_gap(builder, EVD_PLACE_ANALYSES, EVD_GAP_OUTDATED_RUN " ");
+    if (script->is_outdated) warn_of_outdated(builder);
     if (evd_prose_is_blank(script->definition->text))
         evd_builder_gap(builder, EVD_PLACE_ANALYSES, "Describe this result. ");
     for (size_t i = 0; i < script->values.count; i++)

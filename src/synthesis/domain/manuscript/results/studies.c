@@ -283,9 +283,9 @@ static void add_lines(const struct evd_described_form *described, const struct e
     for (size_t i = 0; i < study->answer_count; i++) {
         const struct evd_text label = evd_label_in_paper(
             described->columns.items[study->answers[i].column].question->label, evd_builder_arena(builder));
-        bool is_question = label.size_bytes > 0 && label.bytes[label.size_bytes - 1] == '?';
+        const bool has_mark = label.size_bytes > 0 && strchr("?:", label.bytes[label.size_bytes - 1]) != NULL;
         evd_builder_print(builder, "%s", i > 0 ? separator_before(&study->answers[i]) : "");
-        evd_builder_strong(builder, EVD_TEXT_FMT "%s ", EVD_TEXT_ARG(label), is_question ? "" : ":");
+        evd_builder_strong(builder, EVD_TEXT_FMT "%s ", EVD_TEXT_ARG(label), has_mark ? "" : ":");
         evd_builder_text(builder, study->answers[i].text);
     }
 }

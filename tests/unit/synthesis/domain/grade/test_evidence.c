@@ -132,7 +132,8 @@ END_TEST
 
 START_TEST(a_proposal_drops_the_numbers_of_analyses_and_totals_that_subgroups_repeat) {
     const struct evd_meta_data trials[] = {counts(5, 50, 10, 50), counts(9, 100, 40, 100)};
-    const char *const names[] = {"1.1 Pain", "1.2 Pain by blinding", "2.5 mg or more"};
+    const char *const names[] = {"1.1 Pain", "1.2 Pain by blinding", "2.5 Gy or more"}, *const numbers[] = {"1.1",
+                                                                                                            "1.2", ""};
     struct evd_grade_proposal proposal = {0};
     struct evd_grade_summary summary = {.proposals.items = &proposal};
     struct evd_uuid_map totals;
@@ -140,12 +141,13 @@ START_TEST(a_proposal_drops_the_numbers_of_analyses_and_totals_that_subgroups_re
     for (size_t i = 0; i < EVD_COUNT_OF(names); i++) {
         struct evd_pooling *pooling = pooling_of(EVD_META_RR, trials, 2);
         pooling->view.analysis->definition->name = evd_text_from(names[i]);
+        pooling->view.analysis->number = evd_text_from(numbers[i]);
         pooling->meta.settings.has_subgroups = i == 1;
         evd_grade_propose(&summary, pooling, &totals, test_arena());
     }
     ck_assert_uint_eq(proposal.definition->rows.count, 2);
     ck_assert_str_eq(string_of(proposal.definition->rows.items[0].outcome), "Pain");
-    ck_assert_str_eq(string_of(proposal.definition->rows.items[1].outcome), "2.5 mg or more");
+    ck_assert_str_eq(string_of(proposal.definition->rows.items[1].outcome), "2.5 Gy or more");
 }
 END_TEST
 

@@ -1,4 +1,4 @@
-import { biasFormFor, comparesArms, measureOf, takesArms } from '../../../rules/analysis';
+import { comparesArms, measureOf, takesArms } from '../../../rules/analysis';
 import { EFFECT_MEASURES } from '../../../rules/effect-measures';
 import { withoutSigns } from '../conversions/conversions';
 import { armsText, type Sorting } from '../sorting/sorting';
@@ -19,7 +19,7 @@ export function ComparisonFields({ definition, survey, sorting, onChange }: Fiel
             onChange({
               formId,
               ...(definition.biasFormId === definition.formId && {
-                biasFormId: biasFormFor(formId!, survey.forms),
+                biasFormId: survey.forms.find(({ id }) => id === formId)?.biasFormId,
                 biasResults: undefined,
               }),
               moderators: undefined,

@@ -1,6 +1,6 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../../api/context';
-import { biasFormFor, measureOf, modelOf, proposedMethods } from '../../../rules/analysis';
+import { measureOf, modelOf, proposedMethods } from '../../../rules/analysis';
 import { basisOfAnalysis } from '../../../rules/outcome-meaning';
 import { Button, Field } from '../../../ui/controls';
 import { useAction, useNavigate } from '../../../ui/hooks';
@@ -43,7 +43,7 @@ function firstDraft({ source, isCopy, list, survey }: Props, stored?: Analysis):
   if (source) return input && { base: stored, input };
   const form = survey.forms.find(({ outcomes }) => outcomes.length > 0);
   if (!form) return undefined;
-  const biasFormId = biasFormFor(form.id, survey.forms);
+  const { biasFormId } = form;
   const { model, hartungKnapp } = list.methods ?? {};
   const blank: Definition = {
     name: '',

@@ -22,7 +22,7 @@ export const isSame = (a: unknown, b: unknown): boolean => canonical(a) === cano
 /** Has the lead said in this edit that Maybes alone include a study? A later screening needs that, or the opposite. */
 export const confirmsMaybes = ({ agreement }: Definition): boolean => agreement.unsureIsConflict === false;
 
-/** The server omits that confirmation from what it shows, so it is an edit even if all else is the same. */
+/** A stored definition omits that confirmation, so it is an edit even if all else is the same. */
 export const isEdited = (definition: Definition, stored: unknown): boolean =>
   !isSame(definition, stored) || confirmsMaybes(definition);
 

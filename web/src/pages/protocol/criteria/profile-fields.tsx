@@ -59,7 +59,8 @@ export function ProfileFields({ edits }: { edits: CriteriaEdit[] }) {
             ))}
             {!agreement.unsureIsConflict && (
               <Choice
-                checked={confirmsMaybes(definition)}
+                checked={view.acceptsMaybes || confirmsMaybes(definition)}
+                disabled={view.acceptsMaybes}
                 onChange={() =>
                   change({
                     agreement: { ...agreement, unsureIsConflict: confirmsMaybes(definition) ? undefined : false },

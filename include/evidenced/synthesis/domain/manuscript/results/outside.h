@@ -5,9 +5,6 @@
 #include "evidenced/synthesis/domain/counts_themes_outside/views.h"
 #include "evidenced/synthesis/domain/manuscript/builder.h"
 
-/* The words of a gap that readers are shown too. */
-#define EVD_GAP_OUTDATED_RUN "This result is outdated: the data have changed since it was computed."
-
 /** A paragraph for each, in the current section. */
 void evd_outside_write_methods(struct evd_synthesis_results results, struct evd_builder *builder);
 

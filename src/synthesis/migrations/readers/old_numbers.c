@@ -1,0 +1,67 @@
+/* Needed for plans that releases up to 0.9.0 stored. */
+#include "evidenced/synthesis/migrations/readers/old_numbers.h"
+
+#include "evidenced/base/arena.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/synthesis/domain/definition/numbering.h"
+
+static bool has_reason_of_import(const struct evd_analysis_exclusion *exclusion) {
+    return evd_text_equal(evd_text_trim(exclusion->reason),
+                          EVD_TEXT("The imported review has its result only in another comparison"));
+}
+
+bool evd_plan_lacks_numbers(const struct evd_analysis_plan *plan) {
+    for (size_t i = 0; plan->numbered_seq != plan->seq && i < plan->analyses.count; i++) {
+        const struct evd_analysis_definition *definition = plan->analyses.items[i].definition;
+        if (evd_leading_number(definition->name).size_bytes > 0) return true;
+        for (size_t at = 0; at < definition->exclusions.count; at++)
+            if (has_reason_of_import(&definition->exclusions.items[at])) return true;
+    }
+    return false;
+}
+
+/* An import derived the ids of its analyses from the form and their positions. */
+static bool was_imported(const struct evd_analysis *analysis) {
+    const evd_uuid form = analysis->definition->form;
+    for (size_t at = 0; at < EVD_LIMIT_ANALYSES; at++)
+        if (evd_uuid_equal(analysis->id, evd_made_id("analysis", form, form, at))) return true;
+    return false;
+}
+
+static struct evd_text number_of(const struct evd_analysis *analysis) {
+    return analysis->number.size_bytes > 0 ? analysis->number : evd_leading_number(analysis->definition->name);
+}
+
+/* Do the names begin with distinct numbers? A name may also begin with a dose, so the first must be 1.1 or RevMan's. */
+static bool names_have_numbers(const struct evd_analysis_plan *plan, const struct evd_project_origin *origin) {
+    const struct evd_analysis *first = plan->analyses.items;
+    if (plan->analyses.count == 0 || number_of(first).size_bytes == 0) return false;
+    for (const struct evd_analysis *each = first; each < first + plan->analyses.count; each++)
+        for (const struct evd_analysis *other = first; other < each && number_of(each).size_bytes > 0; other++)
+            if (evd_text_equal(number_of(other), number_of(each))) return false;
+    return first->number.size_bytes > 0 || evd_text_equal(number_of(first), EVD_TEXT("1.1")) ||
+           (origin != NULL && origin->kind.value != EVD_ORIGIN_SHEET && was_imported(first));
+}
+
+static struct evd_uuids imported_exclusions_of(const struct evd_analysis_definition *definition,
+                                               struct evd_arena *arena) {
+    struct evd_uuids studies = {EVD_NEW_ARRAY(arena, evd_uuid, definition->exclusions.count), 0};
+    for (size_t i = 0; i < definition->exclusions.count; i++)
+        if (has_reason_of_import(&definition->exclusions.items[i]))
+            studies.items[studies.count++] = definition->exclusions.items[i].study;
+    return studies;
+}
+
+const struct evd_analysis_plan *evd_plan_with_numbers(const struct evd_analysis_plan *plan,
+                                                      const struct evd_project_origin *origin,
+                                                      struct evd_arena *arena) {
+    struct evd_analysis_plan *copy = evd_arena_copy(arena, plan, sizeof *plan);
+    const bool are_numbered = names_have_numbers(plan, origin);
+    copy->analyses.items =
+        evd_arena_copy(arena, plan->analyses.items, plan->analyses.count * sizeof *plan->analyses.items);
+    for (struct evd_analysis *each = copy->analyses.items; each < copy->analyses.items + copy->analyses.count; each++) {
+        if (are_numbered) each->number = number_of(each);
+        each->imported_exclusions = imported_exclusions_of(each->definition, arena);
+    }
+    return copy;
+}
