@@ -7,6 +7,7 @@ import { until } from '../../http/locks/cluster.js';
 import { find } from '../../http/support/merging.js';
 import { ranked, screenNext } from '../../http/support/ranking.js';
 import { Review } from '../../http/support/review.js';
+import { importFile, revManFile, WITH_EXCLUSION } from '../../http/support/revman.js';
 import { body, Screening } from '../../http/support/screening.js';
 import { audit, card, click, MARKUP, saveStage, sees } from '../browser.js';
 import { voteByKeys } from '../keyboard.js';
@@ -26,6 +27,16 @@ test('only changed settings are sent, and emptied ones are cleared', () => {
     order: 'random',
     clear: ['secondVotesFirst', 'maxUnfinishedStudies'],
   });
+});
+
+story('imported studies are neither records to screen nor votes of the team', async () => {
+  const { review, get } = await importFile(daemon, revManFile(WITH_EXCLUSION));
+  await review.addStudies([{ title: 'A new trial' }, { title: 'Another one' }]);
+  const { id } = (await get('/stages')).items.find(({ name }: { name: string }) => name === 'Title and abstract');
+  await until('the new records to be counted', async () => (await get(`/stages/${id}/progress`)).studies === 6);
+  const page = await open(review.admin, `/projects/${review.project}/screening`);
+  await sees(page, 'Ready to screen 2 records');
+  assert.equal(await page.getByText('Your team has begun.').count(), 0);
 });
 
 story('a lead starts a pilot, resolves its conflicts by keys, and opens the rest', async () => {

@@ -6,7 +6,14 @@ import { useProject } from '../../api/context';
 import { useGet } from '../../api/query';
 import { useLatestOverview } from '../../components/overview/use-overview';
 import { count } from '../../rules/format';
-import { hasStarted, hasWork, isUnconfigured, openBatches, proposedSetup, type Setup } from '../../rules/stage-setup';
+import {
+  hasStarted,
+  isUnconfigured,
+  leftToReview,
+  openBatches,
+  proposedSetup,
+  type Setup,
+} from '../../rules/stage-setup';
 import type { SizedStage } from '../../rules/team-size';
 import { remedyOf } from '../../rules/todo';
 import { useNavigate } from '../../ui/hooks';
@@ -26,7 +33,9 @@ function StartCard({ stored, progress, later }: Props) {
   // Another lead may have set it up, or Back may lead here.
   const [hasBegun] = useState(!isUnconfigured(stage) || hasStarted(progress) || openBatches(stored.batches).length > 0);
   const criteria = useGet('/profiles/{profile}', { profile: stage.profileId! }).value?.definition?.criteria;
-  const propose = ({ size }: Setup) => proposedSetup(progress.studies, size);
+  // Imported studies are among the stage's, but are decided.
+  const records = leftToReview(progress);
+  const propose = ({ size }: Setup) => proposedSetup(records, size);
   const editing = useSetup(stored, propose, later);
 
   const pairs = useLatestOverview().value?.todo.find(({ kind }) => kind === 'pairs');
@@ -39,11 +48,11 @@ function StartCard({ stored, progress, later }: Props) {
   if (hasBegun) return <Redirect to={link('stages', stage.id).slice(1)} replace />;
   const submit = editing.setup.opens === 'batch' ? 'Start the pilot' : 'Start screening';
   const kept = editing.changes.size ? 'Its votes are kept, and counted by the new rule.' : 'Its votes are kept.';
-  const effect = hasWork(progress) ? `Your team has begun. ${kept}` : undefined;
+  const effect = progress.reviewers.length > 0 ? `Your team has begun. ${kept}` : undefined;
   return (
     <div class="stack start-screening">
       <Page
-        title={`Ready to screen ${count(progress.studies, 'record')}`}
+        title={`Ready to screen ${count(records, 'record')}`}
         lead="These settings suit most reviews. You can change them later."
       >
         {pairs && (
