@@ -235,7 +235,7 @@ struct evd_result_cache_metrics evd_result_cache_metrics(const struct evd_runtim
 }
 
 bool evd_result_cache_serves(const struct evd_call *call) {
-    return call->command->commit == EVD_COMMIT_READ && evd_call_argument(call, &evd_parameter_uncached).number == 0;
+    return evd_call_argument(call, &evd_parameter_uncached).number == 0;
 }
 
 /* Results. */

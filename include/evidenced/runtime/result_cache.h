@@ -52,7 +52,10 @@ struct evd_text evd_result_cache_get_current(struct evd_call *call, evd_uuid id,
 /* The request neither uses nor fills the cache of revisions and parts. */
 extern const struct evd_parameter evd_parameter_uncached;
 
-/** False for commands that write, and with evd_parameter_uncached. The functions on parts need it to be true. */
+/**
+ * False with evd_parameter_uncached. The functions on parts need it to be true. A command that writes may use only a
+ * part whose key it derives from what its own snapshot shows (CR-9).
+ */
 bool evd_result_cache_serves(const struct evd_call *call);
 
 /** The cache as a memo for this call's rules, in `arena`. NULL unless it serves the call. */

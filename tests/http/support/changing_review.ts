@@ -284,6 +284,7 @@ export class ChangingReview {
       const row = (await summaryOf(this.review)).tables[0]!.rows[0]!;
       const steps = judgement({ imprecision: [1, `Few participants ${this.#count++}`] });
       await this.#post(`grade-tables/${this.#table}/rate`, { ...seen(row), judgement: steps });
+      assert.equal((await summaryOf(this.review, '?uncached=true')).tables[0]!.rows[0]!.state, 'current');
     },
     synthesis: async (pause) => {
       const counts = { formId: this.review.form, rows: { questionId: 'children' }, display: 'table' };
@@ -358,6 +359,9 @@ export class ChangingReview {
     },
     version: async (pause) => {
       this.version = (await this.#post('versions', { name: `Version ${this.#count++}` })).id;
+      // The command used cached parts. What it stored must be what the records give.
+      const changes: Schemas['ReviewChanges'] = await this.#get(`versions/${this.version}/changes?uncached=true`);
+      assert.deepEqual(new Set(changes.analyses.map(({ status }) => status)), new Set(['unchanged']));
       await pause();
       await this.#post('update', { versionId: this.version });
     },
