@@ -7,7 +7,7 @@
  */
 #include "commands/reading/reading.h"
 
-enum { MOST_STUDIES = 100 };
+enum { MOST_STUDIES = 100, MOST_PASSED_BATCHES = 10 };
 
 static const struct evd_page_order ring = {
     .index = EVD_INDEX_studies, .count = 2, .kinds = {EVD_VALUE_I64, EVD_VALUE_I64}};
@@ -35,29 +35,72 @@ static struct evd_page_position start_of(struct evd_call *call) {
     return (struct evd_page_position){.id = count == 0 ? evd_uuid_nil() : last[0]->study, .values = {key, key}};
 }
 
+static void read_batch(struct evd_call *call, struct questions *state) {
+    const struct evd_scan scan = {
+        .index = ring.index, .after = state->from.values, .after_id = state->from.id, .limit = state->limit};
+    evd_reader_scan(call, &scan, &state->studies, &state->count);
+    for (size_t i = 0; i < state->count; i++)
+        EVD_WANT(call, READING, evd_reading_id(call->ids.run, state->studies[i]->base.id), &state->readings[i]);
+    evd_reader_fetch(call);
+}
+
+static bool has_wrapped(const struct questions *state) {
+    return state->from.values[0].i64 < state->from.values[1].i64;
+}
+
+static bool is_question(const struct questions *state, size_t at, struct evd_arena *scratch) {
+    const struct evd_study *study = state->studies[at];
+    if (state->readings[at] != NULL || (has_wrapped(state) && study->random_key > state->from.values[1].i64))
+        return false;
+    return evd_result_is_decided(evd_model_run_result(state->at.run, state->at.workflow, study, scratch));
+}
+
+/* Moves past the batch, unless it has a question, or the ring wraps or ends in it. */
+static bool pass_batch(struct questions *state, struct evd_arena *scratch) {
+    if (state->count < state->limit) return false;
+    const struct evd_study *last = state->studies[state->count - 1];
+    if (has_wrapped(state) && last->random_key >= state->from.values[1].i64) return false;
+    for (size_t i = 0; i < state->count; i++)
+        if (is_question(state, i, scratch)) return false;
+    state->from.id = last->base.id;
+    state->from.values[0].i64 = last->random_key;
+    return true;
+}
+
+/* A run that has read most studies would otherwise give hundreds of empty pages. */
+static void pass_batches(struct evd_call *call, struct questions *state) {
+    bool has_passed = true;
+    for (int passed = 1; has_passed && passed < MOST_PASSED_BATCHES; passed++) {
+        const struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        read_batch(call, state);
+        has_passed = pass_batch(state, evd_call_arena(call));
+        evd_reader_scope_end(call, &scope);
+    }
+}
+
 static void questions_read(struct evd_call *call) {
     struct questions *state = EVD_CALL_STATE(call, questions);
     evd_path_run_read(call, &state->at);
     if (state->at.run == NULL) return;
     if (!evd_page_position(call, &ring, &state->from)) state->from = start_of(call);
     state->limit = call->page.limit < MOST_STUDIES ? call->page.limit : MOST_STUDIES;
-    const struct evd_scan scan = {
-        .index = ring.index, .after = state->from.values, .after_id = state->from.id, .limit = state->limit};
-    evd_reader_scan(call, &scan, &state->studies, &state->count);
-    for (size_t i = 0; i < state->count; i++)
-        EVD_WANT(call, READING, evd_reading_id(call->ids.run, state->studies[i]->base.id), &state->readings[i]);
+    read_batch(call, state);
+    if (!pass_batch(state, evd_call_arena(call))) return;
+    pass_batches(call, state);
+    read_batch(call, state);
 }
 
 static struct evd_outcome questions_refuse(struct evd_call *call) {
     return evd_path_run_refuse(call, &((const struct questions *)call->state)->at);
 }
 
-static struct evd_text next_of(struct evd_call *call, const struct questions *state, bool has_wrapped) {
+static struct evd_text next_of(struct evd_call *call, const struct questions *state) {
     const struct evd_value start = state->from.values[1];
     const struct evd_study *last = state->count == state->limit ? state->studies[state->count - 1] : NULL;
     const struct evd_record *record = last == NULL ? &state->at.run->base : &last->base;
     const struct evd_value position[] = {{.kind = EVD_VALUE_I64, .i64 = last == NULL ? 0 : last->random_key}, start};
-    const bool has_more = has_wrapped ? last != NULL && last->random_key < start.i64 : last != NULL || start.i64 > 0;
+    const bool has_more =
+        has_wrapped(state) ? last != NULL && last->random_key < start.i64 : last != NULL || start.i64 > 0;
     const struct evd_page_scan page = {.order = &ring, .records = &record, .count = 1, .more = has_more};
     return evd_page_next(call, &page, position);
 }
@@ -65,19 +108,16 @@ static struct evd_text next_of(struct evd_call *call, const struct questions *st
 static void questions_derive(struct evd_call *call) {
     const struct questions *state = call->state;
     struct evd_arena *arena = evd_call_arena(call);
-    const int64_t start = state->from.values[1].i64;
-    const bool has_wrapped = state->from.values[0].i64 < start;
     struct evd_model_question *items = EVD_NEW_ARRAY(arena, struct evd_model_question, state->count);
     size_t shown = 0;
     for (size_t i = 0; i < state->count; i++) {
         const struct evd_study *study = state->studies[i];
-        if (state->readings[i] != NULL || (has_wrapped && study->random_key > start)) continue;
-        if (!evd_result_is_decided(evd_model_run_result(state->at.run, state->at.workflow, study, arena))) continue;
+        if (!is_question(state, i, arena)) continue;
         items[shown++] = (struct evd_model_question){.study = study->base.id,
                                                      .title = study->title,
                                                      .sentences = evd_abstract_sentences(study->abstract, arena)};
     }
-    evd_view_page(call, &evd_type_model_question_page, items, shown, next_of(call, state, has_wrapped));
+    evd_view_page(call, &evd_type_model_question_page, items, shown, next_of(call, state));
 }
 
 const struct evd_command evd_command_list_model_questions = {
