@@ -8,6 +8,7 @@
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/import_rows.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/record_copy.h"
 
 #include <assert.h>
 
@@ -120,9 +121,10 @@ struct evd_uuid_map *evd_source_imports_survey(struct evd_call *call, struct evd
     evd_uuid_map_init(searched, kept, EXPECTED_STUDIES);
     evd_uuid_map_init(matched, kept, EXPECTED_STUDIES);
     const int64_t end_ms = end_ms_of(imports->cut);
-    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_citations_of_study); evd_batch_next(call, &batch);)
+    struct evd_copy_walk *citations = evd_copy_walk_new(call, EVD_COPY_OF_CITATIONS, kept);
+    for (struct evd_records batch; evd_copy_walk_next(citations, &batch);)
         for (size_t i = 0; i < batch.count; i++) {
-            const struct evd_citation citation = evd_citation_at(batch.records[i], end_ms);
+            const struct evd_citation citation = evd_citation_at(batch.items[i], end_ms);
             if (citation.added_at > end_ms) continue;
             if (evd_source_imports_of(imports, &citation)->is_search) add_searched(searched, &citation);
             if (evd_citation_is_other_match(&citation, import)) evd_uuid_map_put(matched, citation.study, matched);

@@ -6,7 +6,10 @@ import { until } from './locks/cluster.js';
 import type { Caller } from './support/caller.js';
 import { ChangingReview } from './support/changing_review.js';
 import { Daemon } from './support/daemon.js';
+import { importCsv } from './support/flow.js';
+import { settled } from './support/publishing.js';
 import { generator } from './support/random.js';
+import { body } from './support/screening.js';
 
 const SEED = Number(process.env['SEED'] ?? 1);
 const ROUNDS = Number(process.env['CACHE_ROUNDS'] ?? 1);
@@ -166,4 +169,51 @@ test('a report computes only the parts that a change touched', async () => {
     assert.deepEqual({ results, misses }, { results: 0, misses: 0 }, report);
     assert.ok(hits! > 0, report);
   }
+});
+
+test('a version saved from cached parts equals one saved after a restart', async (t) => {
+  const daemon = await Daemon.start({ store: 'embedded' });
+  t.after(() => daemon.done());
+  const made = await ChangingReview.of(daemon, generator(SEED));
+  await made.addSyntheses();
+  const { admin, path } = made.review;
+  const hits = () => metric('report_part_hits_total', [daemon]);
+
+  async function save(name: string): Promise<string> {
+    const { id } = await body(admin.post(`${path}/versions`, { name }));
+    const { text } = await admin.get(`${path}/versions/${id}/manuscript.md`);
+    return text.replaceAll(name, '');
+  }
+
+  for (const change of ['correction', 'renamedArm', 'retraction', 'rating', 'namesake']) {
+    await read(made, admin, daemon, MANUSCRIPT);
+    await made.changes[change]!(async () => {});
+  }
+  const earlier = await hits();
+  const warm = await save('Warm');
+  assert.ok((await hits()) > earlier + 10);
+  await daemon.kill();
+  await daemon.restart();
+  admin.moveTo(daemon);
+  assert.equal(await save('Cold'), warm);
+});
+
+test("the preview of a large import's undo follows another import, and that one's undo", async () => {
+  const made = await ChangingReview.of(daemons[0]!, generator(SEED));
+  const { review } = made;
+  const rows = Array.from({ length: 120 }, (_, n) => `Cohort ${n} of the register,10.2000/${n}\n`);
+  const preview = `imports/${(await importCsv(review, `title,doi\n${rows.join('')}`)).id}/undo-preview`;
+
+  async function counts(): Promise<number[]> {
+    await settled(review);
+    await compare(made, review.admin, preview, 'an import or its undo');
+    const { removed, matchedSince } = JSON.parse(await read(made, review.admin, daemons[0]!, preview));
+    return [removed, matchedSince];
+  }
+
+  assert.deepEqual(await counts(), [120, 0]);
+  const { id } = await importCsv(review, `title,doi\n${rows[0]}${rows[1]}`);
+  assert.deepEqual(await counts(), [118, 2]);
+  await body(review.admin.finish(`${review.path}/imports/${id}/undo`));
+  assert.deepEqual(await counts(), [120, 0]);
 });

@@ -1,6 +1,7 @@
 /* PreviewImportUndo: plans every batch as the undo does, and counts the actions instead of taking them. */
 #include "commands/import/import.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/result_cache.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/study_sources.h"
 
@@ -86,6 +87,7 @@ static void preview_derive(struct evd_call *call) {
 
 const struct evd_command evd_command_preview_import_undo = {
     EVD_VIEW("PreviewImportUndo", "/v1/projects/{project}/imports/{operation}/undo-preview", EVD_CAN_ADMINISTER),
+    .query = EVD_QUERY(&evd_parameter_uncached),
     .answer = &evd_type_undo_preview,
     .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED, EVD_FENCED),
     .arena_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES,
