@@ -20,7 +20,8 @@ const pods = () => stores.map(store => {
   const things = manifests(store);
   return { options: things.find(thing => thing.kind === 'ConfigMap')!.data!, ...things.find(thing => thing.spec?.template)!.spec.template.spec };
 });
-const daemons = (compose: string): any[] => Object.values<any>(yaml(compose).services).filter(service => service.image.startsWith('evidenced:'));
+/** The backup has the daemon's image too, with an entry point of its own. */
+const daemons = (compose: string): any[] => Object.values<any>(yaml(compose).services).filter(service => service.image.startsWith('evidenced:') && !service.entrypoint);
 
 /** `NAME=value` pairs of a line that begins so. */
 const pairs = (line: string) => Object.fromEntries(line.split(' ').slice(1).map(pair => pair.split('=') as [string, string]));
