@@ -13989,6 +13989,12 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Operation"
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
