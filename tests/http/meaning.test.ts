@@ -596,7 +596,7 @@ test('only a study of the comparison, whose reviewers were asked for the outcome
     'unsortedArm',
   ]);
   const paper = (await made.review.admin.get(`${made.review.path}/exports/manuscript.md`)).text;
-  assert.match(paper, /Cure at 1 year *\| *1 *\| *2 *\| *0 *\|/);
+  assert.match(paper, /Cure at 1 year *\| *1 *\| *1 *\| *1 *\|/);
   assert.match(paper, /or if the outcome was not sought/);
 });
 

@@ -29,8 +29,7 @@ struct evd_obstacle {
     struct evd_text detail;
     struct evd_term *names; /* the arms, times or units that the definition lacks */
     size_t name_count;
-    bool lacks_outcome; /* it was sought in the study, which has no result for it */
-    evd_uuid subjects;  /* a digest of what the detail says; with neither this nor names, no study shares the finding */
+    evd_uuid subjects; /* a digest of what the detail says; with neither this nor names, no study shares the finding */
 };
 
 /** Adds to its names and its detail, once, and only the first dozen. */

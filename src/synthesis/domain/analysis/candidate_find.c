@@ -122,7 +122,6 @@ static struct evd_obstacle lack_of_outcome(const struct search *search) {
     if (namesake.reason != EVD_POOLED) return namesake;
     if (!was_sought(search)) return (struct evd_obstacle){.reason = EVD_UNPOOLED_NOT_SOUGHT};
     unsorted = unsorted_arms(search);
-    unsorted.lacks_outcome = true;
     return unsorted.name_count > 0 ? unsorted : (struct evd_obstacle){.reason = EVD_UNPOOLED_NOT_REPORTED};
 }
 

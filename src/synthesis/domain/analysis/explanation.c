@@ -112,7 +112,6 @@ void evd_analysis_study_omit(struct evd_analysis_study *study, struct evd_obstac
     evd_analysis_study_explain(study, obstacle, arena);
     study->reason = evd_text_from(reasons[obstacle.reason].code);
     study->is_finding = reasons[obstacle.reason].is_finding;
-    study->lacks_outcome = obstacle.lacks_outcome;
 }
 
 void evd_analysis_study_note(struct evd_analysis_study *study, struct evd_text sentence, struct evd_arena *arena) {

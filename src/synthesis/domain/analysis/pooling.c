@@ -502,10 +502,6 @@ bool evd_analysis_study_is_outside(const struct evd_analysis_study *study) {
            evd_text_equal(study->reason, evd_unpooled_code(EVD_UNPOOLED_OTHER_ANSWER));
 }
 
-bool evd_analysis_study_lacks_outcome(const struct evd_analysis_study *study) {
-    return study->lacks_outcome || evd_text_equal(study->reason, evd_unpooled_code(EVD_UNPOOLED_NOT_REPORTED));
-}
-
 static struct evd_text name_of(const struct evd_arm_sorting *sorting, struct evd_text id) {
     const struct evd_intervention *intervention = evd_intervention_find(sorting, id);
     return intervention == NULL ? ((struct evd_text){0}) : intervention->name;

@@ -228,7 +228,7 @@ static void count_studies(struct evd_written_analysis *written, const struct evd
         const struct evd_text reason = view->studies.items[i].reason;
         if (reason.size_bytes == 0)
             written->with_rows++;
-        else if (evd_analysis_study_lacks_outcome(&view->studies.items[i]))
+        else if (evd_text_equal(reason, EVD_TEXT("notReported")))
             written->without_outcome++;
         else if (evd_text_equal(reason, EVD_TEXT("notSought")))
             written->has_unsought = true;

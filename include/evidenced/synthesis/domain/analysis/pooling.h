@@ -90,9 +90,6 @@ struct evd_pooling *evd_analysis_pool_unchecked(const struct evd_analysis *analy
 /** Does it make another comparison, or lie outside the restrictions? Then the analysis does not miss it. */
 bool evd_analysis_study_is_outside(const struct evd_analysis_study *study);
 
-/** Was the outcome sought in it, and not found? It may also wait for its arms to be sorted. */
-bool evd_analysis_study_lacks_outcome(const struct evd_analysis_study *study);
-
 /** Adds the numbers of `meta` to the view. */
 void evd_pooling_show_numbers(struct evd_pooling *pooling, struct evd_arena *arena);
 

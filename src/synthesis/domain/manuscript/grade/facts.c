@@ -239,7 +239,7 @@ static void add_publication_bias(struct facts *facts) {
     if (facts->alone.has_funnel) add_small_studies(facts);
     for (size_t i = 0; i < view->studies.count; i++) {
         const struct evd_analysis_study *study = &view->studies.items[i];
-        if (evd_analysis_study_lacks_outcome(study))
+        if (evd_text_equal(study->reason, EVD_TEXT("notReported")))
             evd_name_list_add(&silent, study->label, facts->arena);
         else if (evd_text_equal(study->reason, EVD_TEXT("notSought")))
             evd_name_list_add(&unsought, study->label, facts->arena);
