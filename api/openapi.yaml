@@ -3453,8 +3453,9 @@ paths:
         - People
       summary: Erase a name and address
       description: Users can erase their own, and the operator anyone's. It removes the sign-in name and password, clears
-        their address from open invitations, and ends the person's browser sessions. Work and memberships remain under
-        the id. The last server administrator cannot erase themselves (`Refused`).
+        their address from open invitations (an unconfirmed one only for the operator), and ends the person's browser
+        sessions. Work and memberships remain under the id. The last server administrator cannot erase themselves
+        (`Refused`).
       parameters:
         - $ref: "#/components/parameters/Investigator"
       responses:
@@ -39044,8 +39045,8 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: Its number in the manuscript, such as 1.2. It is RevMan's, or one that a new name began with and that was
-            the next in its group or the first of the next group.
+          description: Its number in the manuscript, such as 1.2. It is RevMan's, or a free one that its name began with, unless a
+            lower-case letter followed as in a dose. The first analysis begins a numbering with 1.1.
         importedExclusions:
           type: array
           maxItems: 1000

@@ -32,7 +32,7 @@ operations:
   ErasePerson:
     tag: People
     summary: Erase a name and address
-    description: Users can erase their own, and the operator anyone's. It removes the sign-in name and password, clears their address from open invitations, and ends the person's browser sessions. Work and memberships remain under the id. The last server administrator cannot erase themselves (`Refused`).
+    description: Users can erase their own, and the operator anyone's. It removes the sign-in name and password, clears their address from open invitations (an unconfirmed one only for the operator), and ends the person's browser sessions. Work and memberships remain under the id. The last server administrator cannot erase themselves (`Refused`).
     response: {id: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, erasedAt: "2026-03-01T09:31:00.000Z"}
   CreateInvitation:
     tag: People

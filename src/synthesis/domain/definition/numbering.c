@@ -22,20 +22,17 @@ struct evd_text evd_leading_number(struct evd_text name) {
     return is_number ? (struct evd_text){name.bytes, end} : (struct evd_text){0};
 }
 
-/* The digits that begin at `from`, or 0. */
-static uint64_t integer_at(struct evd_text text, size_t from) {
-    const size_t digits = count_digits(text, from);
-    uint64_t value;
-    return digits > 0 && evd_text_to_u64((struct evd_text){text.bytes + from, digits}, &value) ? value : 0;
+struct evd_text evd_typed_number(struct evd_text name) {
+    const struct evd_text number = evd_leading_number(name);
+    const size_t next = number.size_bytes + 1;
+    const bool is_quantity = next < name.size_bytes && name.bytes[next] >= 'a' && name.bytes[next] <= 'z';
+    return is_quantity ? (struct evd_text){0} : number;
 }
 
 uint64_t evd_analysis_group_of(struct evd_text number) {
-    return integer_at(number, 0);
-}
-
-/* The 8 of "4.8", or 0. */
-static uint64_t position_of(struct evd_text number) {
-    return integer_at(number, count_digits(number, 0) + 1);
+    const size_t digits = count_digits(number, 0);
+    uint64_t group;
+    return digits > 0 && evd_text_to_u64((struct evd_text){number.bytes, digits}, &group) ? group : 0;
 }
 
 struct evd_text evd_title_without_number(struct evd_text title, struct evd_text number) {
@@ -43,27 +40,21 @@ struct evd_text evd_title_without_number(struct evd_text title, struct evd_text 
     return (struct evd_text){title.bytes + number.size_bytes + 1, title.size_bytes - number.size_bytes - 1};
 }
 
-static bool continues_numbering(const struct evd_analysis_plan *plan, const struct evd_analysis *stored,
-                                struct evd_text number) {
-    const uint64_t group = evd_analysis_group_of(number), position = position_of(number);
-    uint64_t last_group = 0, last_position = 0;
-    if (group == 0 || position == 0) return false;
+static bool fits_numbering(const struct evd_analysis_plan *plan, const struct evd_analysis *stored,
+                           struct evd_text number) {
+    bool is_numbered = false;
     for (size_t i = 0; i < plan->analyses.count; i++) {
-        const struct evd_text used = plan->analyses.items[i].number;
-        if (evd_text_equal(used, number)) return false;
-        if (evd_analysis_group_of(used) > last_group) last_group = evd_analysis_group_of(used);
-        if (evd_analysis_group_of(used) == group && position_of(used) > last_position)
-            last_position = position_of(used);
+        if (evd_text_equal(plan->analyses.items[i].number, number)) return false;
+        is_numbered |= plan->analyses.items[i].number.size_bytes > 0;
     }
     const bool is_first = plan->analyses.count == 0 || stored == plan->analyses.items;
-    return (last_group > 0 || is_first) && group - 1 <= last_group && position - 1 <= last_position;
+    return is_numbered || (is_first && evd_text_equal(number, EVD_TEXT("1.1")));
 }
 
 struct evd_text evd_analysis_number_for(const struct evd_analysis_plan *plan, const struct evd_analysis *stored,
                                         struct evd_text name) {
-    const struct evd_text proposed = evd_leading_number(name);
-    const bool is_new = stored == NULL || !evd_text_equal(proposed, evd_leading_number(stored->definition->name));
-    if (is_new && continues_numbering(plan, stored, proposed)) return proposed;
+    const struct evd_text typed = evd_typed_number(name);
+    if (typed.size_bytes > 0 && fits_numbering(plan, stored, typed)) return typed;
     return stored == NULL ? (struct evd_text){0} : stored->number;
 }
 

@@ -29,7 +29,11 @@ static bool was_imported(const struct evd_analysis *analysis) {
 }
 
 static struct evd_text number_of(const struct evd_analysis *analysis) {
-    return analysis->number.size_bytes > 0 ? analysis->number : evd_leading_number(analysis->definition->name);
+    const struct evd_text name = analysis->definition->name, typed = evd_typed_number(name);
+    if (analysis->number.size_bytes > 0) return analysis->number;
+    return typed.size_bytes == 0 && evd_leading_number(name).size_bytes > 0 && was_imported(analysis)
+               ? evd_leading_number(name)
+               : typed;
 }
 
 /* Do the names begin with distinct numbers? A name may also begin with a dose, so the first must be 1.1 or RevMan's. */

@@ -1,24 +1,27 @@
+import { useProject } from '../../api/context';
 import type { ProjectApi } from '../../api/project-api';
 import { AnswerText } from '../../components/answers/answer-text';
 import { readFinalAnswers } from '../../components/answers/final-answer-tree';
-import { useLoad } from '../../ui/hooks';
 import { ErrorNote, Note } from '../../ui/layout';
+import { useRead } from '../../api/query';
+
+const readAccepted = (api: ProjectApi, form: string) =>
+  api.all('/forms/{form}/queries', { form }, { queryState: 'accepted' });
 
 /** A study's final answers, with the accepted queries on them. Null if it has none. */
 export async function readQueriedAnswers(api: ProjectApi, study: string, form: string) {
-  const [final, accepted] = await Promise.all([
-    readFinalAnswers(api, study, form),
-    api.all('/forms/{form}/queries', { form }, { queryState: 'accepted' }),
-  ]);
+  const [final, accepted] = await Promise.all([readFinalAnswers(api, study, form), readAccepted(api, form)]);
   const revisions = new Set(final?.answers.map(({ revision }) => revision));
   return final && { ...final, queries: accepted.filter(({ target }) => revisions.has(target.revision)) };
 }
 
-type Props = { goldId: string | null; read: () => ReturnType<typeof readQueriedAnswers> };
-
 /** The accepted queries on answers that are still final. The comparison itself may show no difference there. */
-export function AcceptedQueries({ goldId, read }: Props) {
-  const { value, error } = useLoad(read, [goldId]);
+export function AcceptedQueries({ study, form }: { study: string; form: string }) {
+  const { api } = useProject();
+  const { value, error } = useRead(['accepted queries', study, form], async () => {
+    const isQueried = (await readAccepted(api, form)).some(({ studyId }) => studyId === study);
+    return isQueried ? readQueriedAnswers(api, study, form) : null;
+  });
   return (
     <>
       <ErrorNote error={error} />

@@ -206,7 +206,7 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
     <>
       {isUnfolded && !only && !showsChecks && <FormOutline form={form} validate={validate} comparison={comparison} />}
       <Pane label="Form">
-        <AcceptedQueries goldId={opened.comparison.task.goldId} read={reasons.getPublished} />
+        <AcceptedQueries {...opened.ids} />
         {!showsChecks && note}
         {lacksChecks && !mayCheck && (
           <Note>

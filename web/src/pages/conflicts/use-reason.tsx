@@ -74,5 +74,5 @@ export function useReason({ ids, questions, comparison: { rows, task } }: Opened
       onClose={(reason, copies) => close(asking, reason, copies)}
     />
   );
-  return { explain, dialog, finalKeys, getPublished };
+  return { explain, dialog, finalKeys };
 }

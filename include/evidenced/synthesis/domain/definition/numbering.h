@@ -7,6 +7,9 @@
 /** The "1.2" of "1.2 Pain", but also the "2.5" of "2.5 mg". Empty for another name. Borrows from `name`. */
 struct evd_text evd_leading_number(struct evd_text name);
 
+/** As evd_leading_number, for a name that a person typed. Empty if a lower-case letter follows, as in "2.5 mg". */
+struct evd_text evd_typed_number(struct evd_text name);
+
 /** The 4 of "4.8", or 0. */
 uint64_t evd_analysis_group_of(struct evd_text number);
 
@@ -16,9 +19,8 @@ struct evd_text evd_title_without_number(struct evd_text title, struct evd_text 
 /**
  * The number to store with an analysis that gets this name. `stored` is one of the plan's, or NULL for a new analysis.
  *
- * A name may begin with a dose, so a new name gives its number only if that is free and continues the plan's
- * numbering: after 1.3 come 1.4 and 2.1, and the first analysis of a plan may be 1.1. Otherwise the analysis keeps the
- * number that it has, if any. Borrows from the arguments.
+ * The name gives its typed number if that is free, and if the plan has numbers or begins them with 1.1. Otherwise the
+ * analysis keeps the number that it has, if any. Borrows from the arguments.
  */
 struct evd_text evd_analysis_number_for(const struct evd_analysis_plan *plan, const struct evd_analysis *stored,
                                         struct evd_text name);

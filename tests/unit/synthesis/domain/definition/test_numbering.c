@@ -8,12 +8,12 @@ static void assert_number(struct evd_text number, const char *expected, const ch
     ck_assert_msg(evd_text_equal(number, evd_text_from(expected)), "%s", name);
 }
 
-START_TEST(a_name_gives_only_a_free_number_that_continues_the_numbering) {
+START_TEST(a_name_gives_only_a_free_number_that_is_no_dose) {
     static const struct {
         const char *name, *if_new, *if_renamed;
-    } cases[] = {{"1.2 Pain", "1.2", "1.2"}, {"1.4 Pain", "1.4", "1.4"}, {"2.1 Pain", "2.1", "2.1"},
-                 {"1.1 mg", "", "1.3"},      {"1.5 mg", "", "1.3"},      {"2.5 mg", "", "1.3"},
-                 {"0.1 mg", "", "1.3"},      {"3.1 mg", "", "1.3"},      {"Pain", "", "1.3"}};
+    } cases[] = {{"1.2 Pain", "1.2", "1.2"}, {"1.7 Pain", "1.7", "1.7"}, {"3.1 Pain", "3.1", "3.1"},
+                 {"1.1 Pain", "", "1.3"},    {"1.3 Pain", "", "1.3"},    {"1.4 mg", "", "1.3"},
+                 {"2.1 mg", "", "1.3"},      {"Pain", "", "1.3"}};
     struct evd_analysis_definition definition = {.name = EVD_TEXT("Quinsy")};
     struct evd_analysis analyses[] = {{.number = EVD_TEXT("1.1"), .definition = &definition},
                                       {.number = EVD_TEXT("1.3"), .definition = &definition}};
@@ -32,10 +32,11 @@ START_TEST(only_the_first_analysis_begins_a_numbering) {
     const struct evd_analysis_plan empty = {0}, plan = {.analyses = {.items = &first, .count = 1}};
     assert_number(evd_analysis_number_for(&empty, NULL, EVD_TEXT("1.1 Pain")), "1.1", "new");
     assert_number(evd_analysis_number_for(&empty, NULL, EVD_TEXT("2.5 mg")), "", "a dose");
+    assert_number(evd_analysis_number_for(&empty, NULL, EVD_TEXT("1.5 Tesla")), "", "not the first number");
     assert_number(evd_analysis_number_for(&plan, &first, EVD_TEXT("1.1 Pain")), "1.1", "renamed");
-    assert_number(evd_analysis_number_for(&plan, NULL, EVD_TEXT("1.1 mg")), "", "second");
+    assert_number(evd_analysis_number_for(&plan, NULL, EVD_TEXT("1.1 Sleep")), "", "second");
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: the numbers of analyses", a_name_gives_only_a_free_number_that_continues_the_numbering,
+EVD_TEST_MAIN("domain: the numbers of analyses", a_name_gives_only_a_free_number_that_is_no_dose,
               only_the_first_analysis_begins_a_numbering)
