@@ -14,7 +14,12 @@ function useRecount(isOutdated: boolean): void {
   const { api } = useProject();
   useEffect(() => {
     if (!isOutdated) return;
-    const timer = setInterval(() => document.hidden || recountOverview(api).catch(() => {}), RECOUNT_MS);
+    let isRunning = false;
+    const timer = setInterval(() => {
+      if (document.hidden || isRunning) return;
+      isRunning = true;
+      void Promise.allSettled([recountOverview(api)]).then(() => (isRunning = false));
+    }, RECOUNT_MS);
     return () => clearInterval(timer);
   }, [isOutdated]);
 }

@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { fileCaveats, type ProjectApi } from '../../api/project-api';
 import { queryClient, useRead } from '../../api/query';
@@ -24,6 +24,9 @@ export function useDraft(asOf?: string, startsWhole = false) {
   const { api } = useProject();
   const [withFigures, setWithFigures] = useState(startsWhole);
   const draft = useRead(draftKey({ asOf, withFigures }), () => readDraft(api, { asOf, withFigures }));
+  // The text stays if the figures cannot be read.
+  const shown = useRef(draft.value);
+  shown.current = draft.value ?? shown.current;
   const wantFigures = () => setWithFigures(true);
   function readWhole() {
     const request = { asOf, withFigures: true };
@@ -34,5 +37,5 @@ export function useDraft(asOf?: string, startsWhole = false) {
       staleTime: Infinity,
     });
   }
-  return { ...draft, wantFigures, readWhole };
+  return { ...draft, value: shown.current, wantFigures, readWhole };
 }
