@@ -98,7 +98,7 @@ static struct project project_of(struct bench_asker asker, unsigned size) {
            json_pack("{s:s, s:{s:i}, s:o}", "name", "F", "capacity", "target", 1, "questions", questions(0)),
            project.form);
     create(&project, "stages",
-           json_pack("{s:s, s:s, s:n}", "name", "Extraction", "formId", project.form, "requiresInclude"),
+           json_pack("{s:s, s:s, s:[s]}", "name", "Extraction", "formId", project.form, "clear", "requiresInclude"),
            project.extraction);
     json_decref(request(&project, "forms", project.form, "/publications", json_pack("{s:i}", "baseVersion", 2)));
     /* Filling the pool while it is empty keeps the fill out of the measurements. */

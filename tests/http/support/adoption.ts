@@ -26,7 +26,7 @@ export class External {
         name: 'External',
         source: 'external',
         formId,
-        clear: ['requiresInclude'],
+        ...(!review.daemon.released && { clear: ['requiresInclude'] }),
       }),
     );
     await idle(review);
