@@ -44,6 +44,21 @@ test('the questions are the decided, unread studies, once each, wherever the run
     assert.deepEqual(await unread(review, run, limit), [...all.slice(6), ...all.slice(0, 5)], `by ${limit}`);
 });
 
+test('a run that has read most studies gives the rest in few pages', async () => {
+  const { review, admin, run, path } = await screened(31);
+  const all = await unread(review, run);
+  const rest = [all[0]!, all[14]!, all[28]!];
+  const readings = all.filter((each) => !rest.includes(each)).map(({ studyId }) => ({ studyId, answer: 'include' }));
+  await body(admin.post(`${path}/readings`, { readings }));
+  for (const limit of [1, 2, 3, 100]) assert.deepEqual(await unread(review, run, limit), rest, `by ${limit}`);
+  let pages = 0;
+  for (let cursor: string | null = ''; cursor !== null; pages++) {
+    const { next } = await body(admin.get(`${path}/questions?limit=1${cursor}`));
+    cursor = next && `&cursor=${next}`;
+  }
+  assert.ok(pages < 10, `${pages} pages for 31 studies`);
+});
+
 test('a batch is refused whole, with its first fault', async () => {
   const { review, screening, admin, studies, run, path } = await screened(4);
   const good = { studyId: studies[0], answer: 'include', sentence: 2 };
