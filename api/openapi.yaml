@@ -39045,8 +39045,9 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: Its number in the manuscript, such as 1.2. It is RevMan's, or a free one that its name began with, unless a
-            lower-case letter followed as in a dose. The first analysis begins a numbering with 1.1.
+          description: A fixed number for the manuscript, such as 1.2. It is RevMan's, or a free one that its name began with, in
+            a group up to the next, unless a lower-case letter followed as in a dose. The first analysis begins a
+            numbering with 1.1.
         importedExclusions:
           type: array
           maxItems: 1000

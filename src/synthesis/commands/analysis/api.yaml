@@ -405,7 +405,7 @@ types:
       ids: What its outcomes and subgroups refer to. Send them back. A name without one means what has that label now.
   analysis:
     description: A stored analysis.
-    members: {id: Its id., version: Rises with each update., definition: What it pools., actorId: Who stored this version., at: When it was stored., ownModel: "It keeps its model when the review's methods change, even if they now have the same.", assumedCorrelation: "Its `rowCorrelation` is still the one that the import assumed, so changing it is no amendment.", number: "Its number in the manuscript, such as 1.2. It is RevMan's, or a free one that its name began with, unless a lower-case letter followed as in a dose. The first analysis begins a numbering with 1.1.", importedExclusions: "The studies among the `exclusions` that an import left out. The manuscript asks for a reason until theirs is changed."}
+    members: {id: Its id., version: Rises with each update., definition: What it pools., actorId: Who stored this version., at: When it was stored., ownModel: "It keeps its model when the review's methods change, even if they now have the same.", assumedCorrelation: "Its `rowCorrelation` is still the one that the import assumed, so changing it is no amendment.", number: "A fixed number for the manuscript, such as 1.2. It is RevMan's, or a free one that its name began with, in a group up to the next, unless a lower-case letter followed as in a dose. The first analysis begins a numbering with 1.1.", importedExclusions: "The studies among the `exclusions` that an import left out. The manuscript asks for a reason until theirs is changed."}
   analysis_list:
     description: A project's analyses.
     members:

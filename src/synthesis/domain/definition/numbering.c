@@ -42,13 +42,15 @@ struct evd_text evd_title_without_number(struct evd_text title, struct evd_text 
 
 static bool fits_numbering(const struct evd_analysis_plan *plan, const struct evd_analysis *stored,
                            struct evd_text number) {
-    bool is_numbered = false;
+    uint64_t last_group = 0;
     for (size_t i = 0; i < plan->analyses.count; i++) {
-        if (evd_text_equal(plan->analyses.items[i].number, number)) return false;
-        is_numbered |= plan->analyses.items[i].number.size_bytes > 0;
+        const struct evd_text used = plan->analyses.items[i].number;
+        if (evd_text_equal(used, number)) return false;
+        if (evd_analysis_group_of(used) > last_group) last_group = evd_analysis_group_of(used);
     }
     const bool is_first = plan->analyses.count == 0 || stored == plan->analyses.items;
-    return is_numbered || (is_first && evd_text_equal(number, EVD_TEXT("1.1")));
+    if (last_group == 0) return is_first && evd_text_equal(number, EVD_TEXT("1.1"));
+    return evd_analysis_group_of(number) > 0 && evd_analysis_group_of(number) - 1 <= last_group;
 }
 
 struct evd_text evd_analysis_number_for(const struct evd_analysis_plan *plan, const struct evd_analysis *stored,

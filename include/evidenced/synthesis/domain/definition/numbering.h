@@ -19,8 +19,8 @@ struct evd_text evd_title_without_number(struct evd_text title, struct evd_text 
 /**
  * The number to store with an analysis that gets this name. `stored` is one of the plan's, or NULL for a new analysis.
  *
- * The name gives its typed number if that is free, and if the plan has numbers or begins them with 1.1. Otherwise the
- * analysis keeps the number that it has, if any. Borrows from the arguments.
+ * The name gives its typed number if that is free and its group is at most the next one. The first analysis of a plan
+ * without numbers may be 1.1. Otherwise the analysis keeps the number that it has, if any. Borrows from the arguments.
  */
 struct evd_text evd_analysis_number_for(const struct evd_analysis_plan *plan, const struct evd_analysis *stored,
                                         struct evd_text name);

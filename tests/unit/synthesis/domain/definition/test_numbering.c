@@ -11,9 +11,10 @@ static void assert_number(struct evd_text number, const char *expected, const ch
 START_TEST(a_name_gives_only_a_free_number_that_is_no_dose) {
     static const struct {
         const char *name, *if_new, *if_renamed;
-    } cases[] = {{"1.2 Pain", "1.2", "1.2"}, {"1.7 Pain", "1.7", "1.7"}, {"3.1 Pain", "3.1", "3.1"},
-                 {"1.1 Pain", "", "1.3"},    {"1.3 Pain", "", "1.3"},    {"1.4 mg", "", "1.3"},
-                 {"2.1 mg", "", "1.3"},      {"Pain", "", "1.3"}};
+    } cases[] = {{"1.2 Pain", "1.2", "1.2"}, {"1.7 Pain", "1.7", "1.7"}, {"2.1 Pain", "2.1", "2.1"},
+                 {"7.5 Gy", "", "1.3"},      {"0.5 L", "", "1.3"},       {"1.1 Pain", "", "1.3"},
+                 {"1.3 Pain", "", "1.3"},    {"1.4 mg", "", "1.3"},      {"2.1 mg", "", "1.3"},
+                 {"Pain", "", "1.3"}};
     struct evd_analysis_definition definition = {.name = EVD_TEXT("Quinsy")};
     struct evd_analysis analyses[] = {{.number = EVD_TEXT("1.1"), .definition = &definition},
                                       {.number = EVD_TEXT("1.3"), .definition = &definition}};
