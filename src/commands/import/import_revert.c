@@ -176,23 +176,23 @@ void evd_batch_undo_plan(struct evd_call *call, struct evd_batch_undo *undo, con
         study->action = evd_import_undo_plan(read_facts(call, undo, study, survey));
 }
 
-static void want_fingerprints(struct evd_call *call, const struct evd_batch_undo *undo) {
+static void read_fingerprints(struct evd_call *call, const struct evd_batch_undo *undo) {
     for (struct evd_undone_study *study = undo->studies; study != NULL; study = study->next) {
         if (study->action != EVD_UNDO_REMOVE || study->changed == NULL) continue;
         const struct evd_study_row fields = evd_study_row_of(study->stored);
         EVD_WANT(call, STUDY_FINGERPRINT, evd_study_row_fingerprint(&fields, call->ids.project, EVD_FIELDS_ALL),
                  &study->fingerprint);
     }
+    evd_reader_fetch(call);
 }
 
 void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_import_batch *batch) {
     evd_batch_undo_plan(call, undo, batch, NULL);
-    want_fingerprints(call, undo);
     for (struct evd_undone_study *study = undo->studies; study != NULL; study = study->next)
         if (study->changed != NULL && (study->emptied != 0 || study->loses_others))
             study->sources = evd_unfill_sources_read(call, study->stored, batch->operation);
     read_updates(call, undo);
-    evd_reader_fetch(call);
+    read_fingerprints(call, undo);
 }
 
 static void remove_study(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_undone_study *study) {
