@@ -32,6 +32,7 @@ const char *evd_error_code_advice(enum evd_error_code code) {
         [EVD_ERROR_CAPACITY_LOWERED] = "Confirm it with `force`.",
         [EVD_ERROR_NOT_CLEARABLE] = ("The description of this request's `clear` says which members it may name. "
                                      "None may also be set."),
+        [EVD_ERROR_OMITTED_SETTING] = "Send it too, or name it in `clear`.",
         [EVD_ERROR_OPEN_QUESTION] = "Answer it with `answer`.",
         [EVD_ERROR_UNMAPPED_REVIEWER] =
             "Map the name with `member`, to an id or to `ignore`, or give a default with `reviewer`."};

@@ -36,10 +36,10 @@ void evd_sent_settings_check(struct evd_call *call, struct evd_sent_settings sen
     if (stored == NULL) return;
     const struct evd_texts omitted =
         evd_json_members_omitted(sent.type, stored, evd_settings_stated(call, sent), arena);
-    for (const struct evd_text *each = omitted.items; each < omitted.items + omitted.count; each++)
-        if (!evd_text_equal(*each, EVD_TEXT("ids")))
-            evd_errors_add(errors, evd_text_print(arena, "/%s/%s", sent.key, each->bytes),
-                           evd_error_code_name(EVD_ERROR_OMITTED_SETTING),
-                           evd_text_print(arena, "This would drop the stored %s. Send it too, or name it in `clear`.",
-                                          each->bytes));
+    for (const struct evd_text *each = omitted.items; each < omitted.items + omitted.count; each++) {
+        if (evd_text_equal(*each, EVD_TEXT("ids"))) continue;
+        struct evd_error *error =
+            evd_errors_note(errors, evd_text_print(arena, "/%s/%s", sent.key, each->bytes), EVD_ERROR_OMITTED_SETTING);
+        if (error != NULL) error->message = evd_text_print(arena, "This would drop the stored %s.", each->bytes);
+    }
 }
