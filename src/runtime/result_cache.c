@@ -238,6 +238,10 @@ bool evd_result_cache_serves(const struct evd_call *call) {
     return evd_call_argument(call, &evd_parameter_uncached).number == 0;
 }
 
+bool evd_result_cache_serves_view(const struct evd_call *call) {
+    return call->command->commit == EVD_COMMIT_READ && evd_result_cache_serves(call);
+}
+
 /* Results. */
 
 static void put(struct evd_call *call, evd_uuid id, uint64_t revision, const struct evd_text *pieces, size_t count) {
@@ -260,7 +264,7 @@ void evd_result_cache_put(struct evd_call *call, evd_uuid id, struct evd_text re
 
 void evd_result_cache_put_pieces(struct evd_call *call, evd_uuid id, const struct evd_text *pieces, size_t count) {
     const uint64_t revision = evd_call_revision(call);
-    if (revision != 0 && evd_result_cache_serves(call)) put(call, id, revision, pieces, count);
+    if (revision != 0 && evd_result_cache_serves_view(call)) put(call, id, revision, pieces, count);
 }
 
 static bool memo_get(void *call, evd_uuid key, size_t size_bytes, void *ret_value) {
@@ -297,7 +301,7 @@ static struct evd_text get_whole(struct evd_call *call, evd_uuid id, uint64_t re
 }
 
 struct evd_text evd_result_cache_get_current(struct evd_call *call, evd_uuid id, struct evd_arena *arena) {
-    if (!evd_result_cache_serves(call)) return EVD_TEXT("");
+    if (!evd_result_cache_serves_view(call)) return EVD_TEXT("");
     const uint64_t revision = evd_call_revision(call);
     const struct evd_text result = revision == 0 ? EVD_TEXT("") : get_whole(call, id, revision, arena);
     atomic_fetch_add(result.size_bytes == 0 ? &call->runtime->results->misses : &call->runtime->cache_hits, 1);

@@ -201,9 +201,7 @@ static struct evd_copy_walk *begin(struct evd_call *call, const struct kind *kin
         walk->batch.scan.equal = evd_arena_copy(arena, &equal, sizeof equal);
         walk->batch.scan.equal_count = 1;
     }
-    /* These records change, so a command that writes takes them from its snapshot alone (CR-9). */
-    const bool may_copy = call->command->commit == EVD_COMMIT_READ && evd_result_cache_serves(call);
-    const evd_stamp final = may_copy ? evd_reader_final_stamp(call) : 0;
+    const evd_stamp final = evd_result_cache_serves_view(call) ? evd_reader_final_stamp(call) : 0;
     if (final != 0) walk->key = key_of(walk);
     if (evd_uuid_is_nil(walk->key)) return walk;
     const struct copy *copy = evd_cached_part_borrow(call, walk->key, arena);

@@ -58,6 +58,9 @@ extern const struct evd_parameter evd_parameter_uncached;
  */
 bool evd_result_cache_serves(const struct evd_call *call);
 
+/** Also false for commands that write. Only then may a cached value replace a read of records that can change. */
+bool evd_result_cache_serves_view(const struct evd_call *call);
+
 /** The cache as a memo for this call's rules, in `arena`. NULL unless it serves the call. */
 const struct evd_memo *evd_result_cache_memo(struct evd_call *call, struct evd_arena *arena);
 

@@ -24,8 +24,8 @@ struct evd_records {
 };
 
 /**
- * For a long read. Fetches. The arena must outlast the walk, and must not be rewound. If the cache does not serve the
- * call, this is a plain walk through the store.
+ * For a long read. Fetches. The arena must outlast the walk, and must not be rewound. For a command that writes, and
+ * without the cache, this is a plain walk through the store.
  */
 struct evd_copy_walk *evd_copy_walk_new(struct evd_call *call, enum evd_copy_kind kind, struct evd_arena *arena);
 

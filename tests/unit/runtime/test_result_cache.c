@@ -172,13 +172,15 @@ START_TEST(a_part_that_was_used_lately_is_freed_when_it_expires) {
 }
 END_TEST
 
-START_TEST(parts_serve_neither_another_project_nor_a_command) {
+START_TEST(parts_serve_no_other_project_and_a_command_only_by_their_keys) {
     begin();
     (void)share(0, 'a');
+    ck_assert(evd_result_cache_serves_view(&call));
+    call.command = &(struct evd_command){.commit = EVD_COMMIT_SWAP};
+    ck_assert(!evd_result_cache_serves_view(&call));
+    ck_assert_ptr_nonnull(borrow(0));
     call.ids.project = id_of(9);
     ck_assert_ptr_null(borrow(0));
-    call.command = &(struct evd_command){.commit = EVD_COMMIT_SWAP};
-    ck_assert(!evd_result_cache_serves(&call));
     end();
 }
 END_TEST
@@ -187,4 +189,5 @@ EVD_TEST_MAIN("runtime: the result cache", the_least_recently_used_part_makes_ro
               a_part_without_room_stays_with_its_request, a_replaced_part_lasts_and_counts_until_its_holder_ends,
               the_budget_pays_for_what_is_not_set_aside, work_evicts_only_what_it_needs_and_is_not_refused,
               work_evicts_nothing_if_the_parts_in_use_leave_too_little, a_small_part_holds_little_more_than_its_content,
-              a_part_that_was_used_lately_is_freed_when_it_expires, parts_serve_neither_another_project_nor_a_command)
+              a_part_that_was_used_lately_is_freed_when_it_expires,
+              parts_serve_no_other_project_and_a_command_only_by_their_keys)
