@@ -47278,7 +47278,7 @@ components:
         - `notASearch`: Only records that were found in a named source come from a search.
         - `sourceIsRecorded`: The source is that of the import or step. Change it there.
         - `invalidAnalysis`: The settings of the analysis do not fit together.
-        - `omittedSetting`: The update omits a stored setting. Send it too, or name it in `clear`.
+        - `omittedSetting`: The update omits a stored setting.
         - `invalidSynthesis`: The settings of the synthesis do not fit together.
         - `invalidRun`: A file of the script's output cannot be used.
         - `invalidGradeTable`: The settings of the summary of findings do not fit together.
