@@ -153,8 +153,9 @@ export class ReplayingDaemon extends Daemon {
     return Date.now() + this.#offsetMs;
   }
 
-  /** The daemon takes collections that were loaded for a restored backup. */
+  /** The daemon takes collections that were loaded for a restored backup, if they record their origin. */
   async #awaitChecks(): Promise<void> {
+    if (!readFileSync(this.#setting.folder.collections).includes('storeOrigin')) return;
     confirmAccess(this);
     await until('the integrity checks', async () => {
       const metrics = await (await fetch(`${this.admin}/metrics`)).text();
