@@ -90,7 +90,8 @@ test('every cached report equals an uncached one after each change', async () =>
       `prisma?asOf=${asOf}`,
     ];
     await compare(made, review.admin, others[random(others.length)]!, after);
-    for (const report of [['checks', MANUSCRIPT, TEXT][random(3)]!, results[random(results.length)]!, ...ofTeam])
+    const drawn = [['checks', MANUSCRIPT, TEXT], results, [plot, ...others]].map((each) => each[random(each.length)]!);
+    for (const report of [...drawn, ...ofTeam])
       await compare(made, pair[0], report, `${after}, for a blinded reviewer`);
     for (const person of [review.admin, ...pair]) person.moveTo(daemons[random(daemons.length)]!);
   }
@@ -206,7 +207,7 @@ test("the preview of a large import's undo follows another import, and that one'
 
   async function counts(): Promise<number[]> {
     await settled(review);
-    await compare(made, review.admin, preview, 'an import or its undo');
+    for (const reader of [review.admin, made.pair[0]]) await compare(made, reader, preview, 'an import or its undo');
     const { removed, matchedSince } = JSON.parse(await read(made, review.admin, daemons[0]!, preview));
     return [removed, matchedSince];
   }
