@@ -8,11 +8,14 @@ const SPECIAL = ['<unk>', '<s>', '</s>'];
 const BYTES = Array.from({ length: 256 }, (_, byte) => `<0x${byte.toString(16).toUpperCase().padStart(2, '0')}>`);
 const TOKENS = [...SPECIAL, ...BYTES, '▁'];
 
-/** Unprintable bytes would make invalid UTF-8, which is a 500. The likely ones end a text or a number soon. */
+/** They end a text or a number soon. At temperature 0 the model takes the likeliest that the schema allows, so they differ. */
+const ENDINGS: Record<string, number> = { '"': 1.2, ',': 1, '}': 0.8, '0': 0.8 };
+
+/** Unprintable bytes would make invalid UTF-8, which is a 500. */
 function biasOf(token: number): number {
   const byte = token - SPECIAL.length;
   if (byte >= 0 && byte < 256 && (byte < 32 || byte > 126)) return -10;
-  return '",0}'.includes(String.fromCharCode(byte)) ? 0.9 : 0;
+  return ENDINGS[String.fromCharCode(byte)] ?? 0;
 }
 
 /** The first dimension of every embedding is 1, so the output's first column is a bias. The server ignores its flag for that. */
