@@ -74,6 +74,6 @@ void evd_sheet_find_question_kinds(struct evd_sheet_reader *reader) {
         review->characteristics[i].kind = kind_of(&surveys[i]);
     for (size_t at = 0; at < count; at++)
         for (struct evd_imported_value *each = lists[at].items; each < lists[at].items + lists[at].count; each++)
-            if (has_only_numbers(&surveys[each->characteristic]))
+            if (has_only_numbers(&surveys[each->characteristic]) && !evd_imported_value_is_unstated(review, each))
                 each->text = evd_sheet_plain_number(reader, each->text);
 }

@@ -186,6 +186,14 @@ START_TEST(columns_that_get_one_heading_twice_are_asked_about) {
 }
 END_TEST
 
+START_TEST(an_unstated_value_in_a_column_of_numbers_keeps_its_text) {
+    static const struct example examples[] = {
+        {"Study,Cases,N,Age\nLund 2020,1,18,48\nEk 2018,2,20,NR", "",
+         "Lund 2020: Unnamed outcome proportion n=18 1; Age=48\nEk 2018: Unnamed outcome proportion n=20 2; Age=NR\n"}};
+    EXPECT_ALL(examples);
+}
+END_TEST
+
 #define SIGNS "Study,Randomisation,Blinding,Attrition\nLund 2020,+,-,?\nEk 2018,+,−,NR"
 
 START_TEST(the_meaning_of_signs_for_risk_of_bias_is_asked) {
@@ -646,7 +654,7 @@ EVD_TEST_MAIN("formats: result sheets", arms_side_by_side_are_found_under_any_us
               an_older_form_gets_another_design_and_covariates_as_a_question, crude_and_adjusted_estimates_both_arrive,
               arms_keep_the_names_in_their_headings, what_the_file_does_not_say_is_asked,
               a_decimal_comma_is_decided_for_the_whole_file, what_is_left_out_is_named_by_row_and_column,
-              a_workbook_has_a_sheet_for_each_outcome,
+              a_workbook_has_a_sheet_for_each_outcome, an_unstated_value_in_a_column_of_numbers_keeps_its_text,
               macros_are_not_read_and_entities_and_oversized_entries_are_refused,
               too_many_studies_are_refused_with_the_limit,
               an_extreme_number_an_open_quote_and_a_cut_are_called_by_their_names)
