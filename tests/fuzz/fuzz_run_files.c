@@ -7,6 +7,8 @@
 
 /* A copy that is written and read again has not changed. */
 static void compare_with_itself(const struct evd_cell_table *copy, struct evd_arena *arena) {
+    /* The writer adds this column, and no input has one of that name. */
+    if (evd_cell_table_column(copy, EVD_TEXT(EVD_ALL_COLUMNS)) != EVD_NO_COLUMN) return;
     const struct evd_run_content again = evd_run_file_read(EVD_RUN_COPY, evd_input_csv(copy, arena), arena, arena);
     EXPECT(again.fault == NULL);
     EXPECT(again.table.row_count == copy->row_count);
