@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import axe from 'axe-core';
-import { chromium, firefox, type Browser, type Locator, type Page } from 'playwright-core';
+import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
 import { scrambleSentences } from './nonsense.js';
 
 const DESKTOP = { width: 1280, height: 760 },
@@ -33,10 +33,18 @@ if (isFirefox) process.on('exit', () => rmSync(downloadsPath, { recursive: true,
 /** The downloads panel would take the focus, and keys would then press no control. */
 const firefoxUserPrefs = { 'browser.download.alwaysOpenPanel': false, 'browser.download.panel.shown': true };
 
-/** The channel drives an unpatched Firefox, over WebDriver BiDi. */
+/**
+ * The channel drives an unpatched Firefox, over WebDriver BiDi. From 1.65, Playwright opens each context with
+ * `emulation.setMediaFeaturesOverride`, which Firefox 157 and earlier refuse.
+ */
+async function launchFirefox(): Promise<Browser> {
+  const { firefox } = await import('playwright-for-firefox');
+  return firefox.launch({ executablePath, timeout: 180_000, channel: 'moz-firefox', downloadsPath, firefoxUserPrefs });
+}
+
 export const launch = () =>
   isFirefox
-    ? firefox.launch({ executablePath, timeout: 180_000, channel: 'moz-firefox', downloadsPath, firefoxUserPrefs })
+    ? launchFirefox()
     : chromium.launch({ executablePath, timeout: 180_000, args: ['--disable-gpu', '--disable-sync'] });
 
 /** Runs in the page. A test that reads the screen too early then fails on an idle machine too. */
