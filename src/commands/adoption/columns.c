@@ -163,6 +163,7 @@ bool evd_load_column_is_mapped(const struct evd_call *call, const struct evd_loa
 
 static struct evd_load_column *column_named(struct evd_load_columns columns, const char *names) {
     for (size_t i = 0; i < columns.count; i++)
+        // cppcheck-suppress returnDanglingLifetime ; items points outside the struct
         if (evd_cell_is(columns.items[i].name, names)) return &columns.items[i];
     return NULL;
 }

@@ -127,7 +127,7 @@ static void draft_derive(struct evd_call *call) {
     evd_call_receipt(call, &evd_type_reconciliation_draft_receipt, &receipt);
     if (is_repeated(call, state->draft)) return;
     state->draft->resolution = request->resolution;
-    state->draft->checked = request->resolution == NULL ? (struct evd_uuids){0} : request->checked;
+    state->draft->checked = request->resolution == NULL ? ((struct evd_uuids){0}) : request->checked;
     state->draft->basis = request->resolution == NULL ? NULL : EVD_CHANGE(call, resolution_basis, &state->based.basis);
     state->draft->base_version = request->base_version;
     EVD_PUT_RECORD(call, reconciliation_draft, state->draft);

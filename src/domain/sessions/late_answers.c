@@ -23,6 +23,14 @@ bool evd_form_gains_answerable_items(const struct evd_form_version *earlier, con
            evd_late_items_required(earlier, later, later, arena).count > 0;
 }
 
+static bool is_shared(const struct evd_question *question, const struct evd_definition *definition,
+                      struct evd_published_forms others) {
+    for (size_t i = 0; i < others.count; i++)
+        if (others.items[i] != NULL && evd_question_shared_in(definition, question->id, others.items[i]) != NULL)
+            return true;
+    return false;
+}
+
 bool evd_form_gains_shared_question(const struct evd_form_version *earlier, const struct evd_definition *later,
                                     struct evd_published_forms others) {
     const struct evd_form_version *version = evd_definition_version(later);
@@ -31,9 +39,7 @@ bool evd_form_gains_shared_question(const struct evd_form_version *earlier, cons
                                   *before = EVD_LIST_FIND(earlier->questions, id, question->id);
         const bool is_made_required = before != NULL && question->required && !before->required;
         if (!is_made_required && !evd_question_is_added(earlier, question)) continue;
-        for (size_t at = 0; at < others.count; at++)
-            if (others.items[at] != NULL && evd_question_shared_in(later, question->id, others.items[at]) != NULL)
-                return true;
+        if (is_shared(question, later, others)) return true;
     }
     return false;
 }

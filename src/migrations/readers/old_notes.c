@@ -21,7 +21,7 @@ static struct evd_texts lines_of(struct evd_text text, struct evd_arena *arena) 
 
 static struct evd_text note_of_lines(struct evd_texts lines, struct evd_arena *arena) {
     const struct evd_text note = evd_texts_join(lines, "\n", arena);
-    return note.size_bytes == 0 ? (struct evd_text){0} : note;
+    return note.size_bytes == 0 ? ((struct evd_text){0}) : note;
 }
 
 /* Empty if the line does not begin with `prefix`. */

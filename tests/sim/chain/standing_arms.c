@@ -143,7 +143,7 @@ static bool edit_arm(struct arms_model *model, struct target at, unsigned edits)
         if (!is_both && chain->first_reviewer + extractor != at.who) continue;
         if (edits & RENAMES) arm->name = name;
         if (edits & CORRECTS) arm->events = events;
-        if (edits & REMOVES_OR_ADDS) *arm = arm->exists ? (struct entered_arm){0} : new_arm(model, events);
+        if (edits & REMOVES_OR_ADDS) *arm = arm->exists ? ((struct entered_arm){0}) : new_arm(model, events);
         complete_form(model, at.study, extractor);
     }
     return true;

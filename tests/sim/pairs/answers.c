@@ -23,7 +23,7 @@ static void set_up(struct world *world) {
  */
 static unsigned weight_of(const struct standing *model, const struct action *action) {
     if (action->run == standing_approve) return 0;
-    if (action->run != standing_leave || memchr(model->chain->has_left, true, PEOPLE) != NULL) return action->weight;
+    if (action->run != standing_leave || memchr(model->chain->has_left, 1, PEOPLE) != NULL) return action->weight;
     for (const struct trial *trial = model->trials; trial < model->trials + TRIALS; trial++)
         if (standing_owed_by_anybody(model, trial) != 0) return 100 * action->weight;
     return action->weight;

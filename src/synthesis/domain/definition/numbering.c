@@ -26,7 +26,7 @@ struct evd_text evd_typed_number(struct evd_text name) {
     const struct evd_text number = evd_leading_number(name);
     const size_t next = number.size_bytes + 1;
     const bool is_quantity = next < name.size_bytes && name.bytes[next] >= 'a' && name.bytes[next] <= 'z';
-    return is_quantity ? (struct evd_text){0} : number;
+    return is_quantity ? ((struct evd_text){0}) : number;
 }
 
 uint64_t evd_analysis_group_of(struct evd_text number) {
@@ -57,7 +57,7 @@ struct evd_text evd_analysis_number_for(const struct evd_analysis_plan *plan, co
                                         struct evd_text name) {
     const struct evd_text typed = evd_typed_number(name);
     if (typed.size_bytes > 0 && fits_numbering(plan, stored, typed)) return typed;
-    return stored == NULL ? (struct evd_text){0} : stored->number;
+    return stored == NULL ? ((struct evd_text){0}) : stored->number;
 }
 
 static bool is_imported(const struct evd_analysis_plan *plan, const struct evd_analysis_exclusion *exclusion) {

@@ -69,6 +69,7 @@ static void order_ratings(struct column *column) {
     for (size_t i = 0; i < column->option_count; i++)
         if (evd_option_id_is_unstated(column->options[i].id)) ordered[count++] = column->options[i];
     for (size_t i = 0; count == column->option_count && i < count; i++)
+        // cppcheck-suppress uninitvar ; the first `count` are set
         column->options[i] = ordered[i];
 }
 

@@ -140,6 +140,7 @@ struct evd_run_comparison evd_runs_compare(const struct evd_run_summary *before,
         if (EVD_LIST_FIND(after->values, term, value->term) == NULL)
             add_value(&comparison, value->term, value, NULL, arena);
     }
+    // cppcheck-suppress internalAstError ; its parser fails on this valid loop
     for (size_t i = 0; i < after->files.count; i++) {
         const struct evd_run_file *file = &after->files.items[i], *old = EVD_LIST_FIND(before->files, path, file->path);
         *EVD_LIST_APPEND(arena, comparison.files) = (struct evd_run_file_change){

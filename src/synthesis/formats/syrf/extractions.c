@@ -176,7 +176,7 @@ static struct evd_text cited(const struct evd_syrf *syrf, const struct evd_syrf_
     struct evd_text text = evd_syrf_cell(syrf, row, field);
     if (begins(text, "\"") && ends(text, "\"") && count_char(text, '"') == 2)
         text = strip(head(tail(text, 1), text.size_bytes - 2));
-    return text.size_bytes == 0 ? (struct evd_text){0} : evd_text_cut(text, most_bytes);
+    return text.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_cut(text, most_bytes);
 }
 
 /* Some uploads join the authors by colons: "LUND K :DAHL O". */

@@ -46,7 +46,7 @@ struct evd_outcome evd_pooled_studies_read(struct evd_call *call, evd_stamp stam
         struct evd_report *report = NULL;
         const struct evd_outcome outcome = evd_analysed_report_read(call, request, &report);
         if (outcome.code != EVD_OK && outcome.code != EVD_SIZE_LIMIT_EXCEEDED) return outcome;
-        packed = pack(report == NULL ? (struct evd_pooled_studies){0} : pooled_of(call, report), arena);
+        packed = pack(report == NULL ? ((struct evd_pooled_studies){0}) : pooled_of(call, report), arena);
         evd_result_cache_put_current(call, id, packed);
     }
     size_t count = packed.size_bytes / sizeof(evd_uuid);

@@ -53,7 +53,7 @@ struct evd_protocol_mark evd_protocol_read_mark(struct evd_protocol_reading *rea
     if (entry == NULL) return (struct evd_protocol_mark){0};
     reading->is_corrupt |= entry->mark == NULL;
     reading->protocol.mark_version = entry->seq;
-    return entry->mark == NULL ? (struct evd_protocol_mark){0} : *entry->mark;
+    return entry->mark == NULL ? ((struct evd_protocol_mark){0}) : *entry->mark;
 }
 
 void evd_protocol_read_mark_events(struct evd_protocol_reading *reading, struct evd_protocol_history *history) {
