@@ -139,7 +139,7 @@ json_members <- function(values) {
 # One line for each element of `model` and `knha`.
 as_json <- function(case, model, knha = FALSE, ..., total_rows = NULL) {
   array <- function(d) paste0("[", if (!is.null(d)) paste0("{", json_members(d), "}", collapse = ","), "]")
-  settings <- list(measure = if (case$measure == "HR") "GEN" else case$measure, model = match(model, models) - 1, knha = knha, ...)
+  settings <- list(measure = case$measure, model = match(model, models) - 1, knha = knha, ...)
   paste0("{", json_members(settings), ',"rows":', array(case$d), ',"totalRows":', array(total_rows), "}")
 }
 

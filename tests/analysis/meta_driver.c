@@ -28,12 +28,16 @@ static struct evd_text text(const json_t *object, const char *key) {
     return evd_text_from(json_string_value(json_object_get(object, key)));
 }
 
-/* By its name in metafor. */
+/* Its name in metafor, unless that is "GEN", which several measures share. */
+static const char *name_of(const struct evd_meta_measure_info *info) {
+    return strcmp(info->metafor, "GEN") == 0 ? info->abbreviation : info->metafor;
+}
+
 static enum evd_meta_measure read_measure(const json_t *json) {
     const char *name = json_string_value(json_object_get(json, "measure"));
     assert(name != NULL);
     enum evd_meta_measure measure = 0;
-    while (strcmp(evd_meta_measure_info(measure)->metafor, name) != 0)
+    while (strcmp(name_of(evd_meta_measure_info(measure)), name) != 0)
         measure++;
     return measure;
 }
