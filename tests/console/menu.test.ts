@@ -121,6 +121,20 @@ story('the keyboard jumps to a study or a page, and only to those of one’s rol
   await page.getByRole('heading', { name: 'Full texts', level: 1 }).waitFor();
 });
 
+story('the jump opens again before the browser has reported that it closed', async () => {
+  const { review, ada } = await Chain.ready(daemon, 1);
+  const page = await open(ada, `/projects/${review.project}/inbox`);
+  await page.getByRole('heading', { name: 'Inbox', level: 1 }).waitFor();
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').evaluate((dialog: HTMLDialogElement) => {
+    const reported = new Promise((resolve) => dialog.addEventListener('close', () => requestAnimationFrame(resolve)));
+    dialog.close();
+    dispatchEvent(new KeyboardEvent('keydown', { key: 'k', ctrlKey: true }));
+    return reported.then(() => {});
+  });
+  assert.equal(await page.locator('dialog[open]').count(), 1);
+});
+
 story('the whole menu and ten studies with long titles fit the screen, also within a stage', async () => {
   const { review } = await Chain.ready(daemon, 1);
   await review.addStudies(
