@@ -1,5 +1,7 @@
 // The overview, and the notes that it supplies to other pages.
 import assert from 'node:assert/strict';
+import { until } from '../http/locks/cluster.js';
+import type { Schemas } from '../http/support/caller.js';
 import { Chain } from '../http/support/chain.js';
 import { approve } from '../http/support/gold.js';
 import { Review } from '../http/support/review.js';
@@ -66,6 +68,11 @@ story('a page runs the checks only if it shows their result, and a note runs the
   for (const reviewer of [ada, ben]) await chain.extract(reviewer, review.studies[0]!, 'complete');
   await approve(review);
   await body(review.admin.finish(`${review.path}/stages/${chain.fullText.stage}/complete`, { body: {} }));
+  // Until a job has stored a stage's totals, its page needs the complete overview.
+  await until('the stored totals', async () => {
+    const { steps }: Schemas['Overview'] = await body(review.admin.get(`${review.path}/overview`));
+    return !steps.some(({ kind, partial }) => kind === 'screening' && partial);
+  });
   const page = await open(review.admin, '/');
   const load = await pageLoader(page);
   async function runsOfChecks(path: string): Promise<number> {
