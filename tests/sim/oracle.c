@@ -42,12 +42,13 @@ static bool is_only_copies(const struct simulated_commit *commit) {
     return true;
 }
 
-/* A walk over many studies passes over those that are dated in the future. A vote walks its reviewer's claims. */
+/* A walk over many studies, or over a reviewer's claims, passes over the studies that are dated in the future. */
 static bool may_pass_over(const struct sim_attempt *attempt, evd_stamp read) {
-    const char *name = attempt->command->name;
-    return evd_stamp_is_future(read, attempt->now_ms) &&
-           (strcmp(name, "RunPhase") == 0 || strcmp(name, "NextStudy") == 0 || strcmp(name, "ExpireClaims") == 0 ||
-            strcmp(name, "Decide") == 0);
+    static const char *const walkers[] = {"RunPhase",     "NextStudy", "NextTask",
+                                          "ExpireClaims", "Decide",    "AdvanceQueue"};
+    for (size_t i = 0; i < sizeof walkers / sizeof *walkers; i++)
+        if (strcmp(attempt->command->name, walkers[i]) == 0) return evd_stamp_is_future(read, attempt->now_ms);
+    return false;
 }
 
 /* One stamp for all of it, larger than everything it was decided on and than what it replaces. */
@@ -68,7 +69,7 @@ static void check_stamps(struct sim *sim, const struct simulated_commit *commit)
     const struct sim_attempt *attempt = commit->tag;
     if (!is_only_deletes && !may_pass_over(attempt, (evd_stamp)commit->largest_read) &&
         (int64_t)stamp <= commit->largest_read)
-        sim_fail(sim, "a stamp is not larger than what was read");
+        sim_fail(sim, "the stamp of %s is not larger than what it read", attempt->command->name);
 }
 
 /* Half a spike is far more than a commit can take, or than clocks are skewed. */
