@@ -4,7 +4,7 @@
 
 #include "evidenced/records/dictionary.h"
 
-/* The outcome of a sheet that names none. A manuscript asks for the name. */
+/* The name that an import gives an outcome that its file does not name. A manuscript asks for a better one. */
 #define EVD_UNNAMED_OUTCOME "Unnamed outcome"
 
 /** Did the study come with its project, and has nobody voted on it or overruled the file since? */

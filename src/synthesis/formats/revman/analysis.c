@@ -1,5 +1,6 @@
 /* One RevMan analysis becomes an outcome, its studies' results, and the definition that pools them as RevMan did. */
 #include "evidenced/base/array.h"
+#include "evidenced/domain/studies/origin.h"
 #include "evidenced/synthesis/domain/analysis/meta.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/imported/names.h"
@@ -452,7 +453,7 @@ static void convert(struct conversion conversion, const char *suffix) {
         evd_revman_omit(builder, conversion.where, "“" EVD_TEXT_FMT "” has no data.", EVD_TEXT_ARG(given->name));
         return;
     }
-    const struct evd_text title = given->name.size_bytes > 0 ? given->name : EVD_TEXT("Unnamed outcome");
+    const struct evd_text title = given->name.size_bytes > 0 ? given->name : EVD_TEXT(EVD_UNNAMED_OUTCOME);
     const bool is_swapped = given->swaps_events && given->type == EVD_REVMAN_DICHOTOMOUS;
     const struct evd_text fitted = evd_imported_name_fit(title, EVD_REVMAN_NAME_BYTES - 24, builder->arena);
     const struct evd_text name = evd_text_print(builder->arena, EVD_TEXT_FMT "%s%s", EVD_TEXT_ARG(fitted),

@@ -4,6 +4,7 @@
  */
 #include "synthesis/formats/syrf/syrf.h"
 
+#include "evidenced/domain/studies/origin.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 
 #include <assert.h>
@@ -21,7 +22,7 @@ enum { SHOWN_BYTES = 40 };
 static struct evd_text outcome_name(const struct evd_syrf *syrf, const struct evd_syrf_row *row) {
     struct evd_text name = evd_sheet_name(&syrf->reader, row->cells[syrf->grouping]);
     if (name.size_bytes == 0) name = evd_syrf_label(syrf, row, EVD_SYRF_OUTCOME_LABEL);
-    return name.size_bytes > 0 ? name : EVD_TEXT("Unnamed outcome");
+    return name.size_bytes > 0 ? name : EVD_TEXT(EVD_UNNAMED_OUTCOME);
 }
 
 /* Usable rows. */
