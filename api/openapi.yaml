@@ -39045,9 +39045,12 @@ components:
           type: string
           maxLength: 400
           x-max-bytes: 400
-          description: A fixed number for the manuscript, such as 1.2. It is RevMan's, or a free one that its name began with, in
-            a group up to the next, unless a lower-case letter followed as in a dose. The first analysis begins a
-            numbering with 1.1.
+          description: Its number in the manuscript, such as 1.2, from RevMan or a request. Once an analysis has one, those
+            without form a last group. If none has one, or an import repeated one, the manuscript counts from 1.
+        nameHasNumber:
+          type: boolean
+          description: The name begins with `number` and a space, as an import from RevMan or a release up to 0.9.0 stored it. The
+            manuscript prints that number once. Any other name is printed whole.
         importedExclusions:
           type: array
           maxItems: 1000
@@ -45063,6 +45066,15 @@ components:
             maxLength: 40
             x-max-bytes: 40
           description: Optional members of `definition` that get no value, not even their default.
+        number:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: "Its number in the manuscript, such as 1.2: two whole numbers from 1 to 9999. One that is malformed, or is
+            another analysis's, is the error `invalidAnalysis` at `/number`. Before the upgrade's activation, a number
+            is `Refused`. The name never gives one."
       additionalProperties: false
     CreateFormRequest:
       type: object
@@ -69035,7 +69047,16 @@ components:
             type: string
             maxLength: 40
             x-max-bytes: 40
-          description: Optional members of `definition` to remove.
+          description: Optional members of `definition` to remove, or `number`.
+        number:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: Another number, as in CreateAnalysis. If omitted or null, the analysis keeps its own. With `nameHasNumber`,
+            changing or clearing it also removes the old one from the start of the name. Before the upgrade's
+            activation, both are `Refused`.
       additionalProperties: false
     UpdateGradeTableRequest:
       type: object

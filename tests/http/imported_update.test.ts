@@ -122,7 +122,7 @@ test('a correction that marks the wrong arm of an imported study as its control 
   assert.match(JSON.stringify(await opposed()), /Its control, “Drug”, is grouped opposite/);
 });
 
-test('a renamed analysis keeps its number, unless the new name has one', async () => {
+test('a renamed analysis keeps its number, whatever the new name begins with', async () => {
   const { review, get } = await updating();
   const [pain, , quinsy]: Schemas['Analysis'][] = (await get('/analyses')).items;
   const titles = async () =>
@@ -138,7 +138,7 @@ test('a renamed analysis keeps its number, unless the new name has one', async (
     'Analysis 1.3. Peritonsillar abscess',
   ]);
   await redefine(review, quinsy!.id, { name: '2.1 Abscess' });
-  assert.equal((await titles())[2], 'Analysis 2.1. Abscess');
+  assert.equal((await titles())[2], 'Analysis 1.3. 2.1 Abscess');
 });
 
 test('a dose at the start of a name is no number, also once the imported analyses are gone', async () => {

@@ -22,9 +22,10 @@ static void check_clear(const struct evd_call *call, struct evd_sent_settings se
     const struct evd_texts given = evd_json_members_given(call->body, sent.key, errors->arena);
     for (size_t i = 0; i < sent.clear.count; i++) {
         const struct evd_text pointer = evd_text_print(errors->arena, "/clear/%zu", i);
-        if (!is_optional(sent.type, sent.clear.items[i]))
+        const bool is_own = sent.own_member.size_bytes > 0 && evd_text_equal(sent.clear.items[i], sent.own_member);
+        if (!is_own && !is_optional(sent.type, sent.clear.items[i]))
             evd_errors_note(errors, pointer, EVD_ERROR_NOT_CLEARABLE);
-        else if (evd_texts_contain(given, sent.clear.items[i]))
+        else if (is_own ? sent.sets_own_member : evd_texts_contain(given, sent.clear.items[i]))
             evd_errors_note(errors, pointer, EVD_ERROR_SET_AND_CLEARED);
     }
 }

@@ -12,6 +12,8 @@ struct evd_sent_settings {
     const char *key; /* of the request's member that holds them */
     const struct evd_type *type;
     struct evd_texts clear;
+    struct evd_text own_member; /* of the request itself, which `clear` may also name; or empty */
+    bool sets_own_member;
 };
 
 /** The keys of the stated settings, in the call's arena. */

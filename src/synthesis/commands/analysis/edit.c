@@ -30,7 +30,8 @@ struct edit {
     const struct evd_outcome_sorting *outcome_sorting; /* likewise */
     const struct evd_review_methods *methods;          /* likewise */
     bool changes_all;
-    struct evd_texts clear;     /* settings of the definition */
+    struct evd_text number;     /* without bytes: omitted */
+    struct evd_texts clear;     /* settings of the definition, or "number" */
     struct evd_texts confirmed; /* the ids of doubts */
     /* The reads. */
     const struct evd_analysis_head *head;
@@ -38,10 +39,16 @@ struct edit {
     const struct evd_analysis_definition *replaced; /* labelled */
     const struct evd_form *form;
     bool is_bias_form_unknown;
+    struct evd_numbered_name numbered; /* to store */
+    bool changes_number;
 };
 
 static struct evd_sent_settings sent_settings(const struct edit *edit) {
-    return (struct evd_sent_settings){.key = "definition", .type = &evd_type_analysis_definition, .clear = edit->clear};
+    return (struct evd_sent_settings){.key = "definition",
+                                      .type = &evd_type_analysis_definition,
+                                      .clear = edit->clear,
+                                      .own_member = EVD_TEXT("number"),
+                                      .sets_own_member = edit->number.bytes != NULL};
 }
 
 static void complete_new(struct evd_call *call, struct edit *edit, struct evd_request_naming naming,
@@ -58,6 +65,14 @@ static void complete_new(struct evd_call *call, struct edit *edit, struct evd_re
     *edit->definition = evd_definition_with_defaults(edit->definition, given, context, naming.arena);
     if (edit->sorting != NULL)
         edit->sorting = evd_arm_sorting_of_sides(edit->sorting, edit->plan->sorting, edit->definition, naming.arena);
+}
+
+static void take_number(struct edit *edit, const struct evd_analysis *stored) {
+    const struct evd_text before = stored == NULL ? ((struct evd_text){0}) : stored->number;
+    const bool keeps = edit->number.bytes == NULL && !evd_texts_contain(edit->clear, EVD_TEXT("number"));
+    edit->numbered = evd_numbered_name_of(stored, keeps ? before : edit->number, edit->definition->name);
+    edit->changes_number = !evd_text_equal(edit->numbered.number, before);
+    edit->definition->name = edit->numbered.name;
 }
 
 /* Gives the request its ids. */
@@ -79,6 +94,7 @@ static void identify(struct evd_call *call, struct edit *edit) {
     const struct evd_analysis *stored = evd_analysis_find(naming.plan, call->ids.analysis);
     edit->replaced = stored == NULL ? NULL : stored->definition;
     edit->definition = evd_definition_identify(edit->definition, edit->replaced, naming);
+    take_number(edit, stored);
     if (edit->base_version == 0) complete_new(call, edit, naming, workflow);
     if (edit->replaced != NULL && evd_call_level(call) >= EVD_LEVEL_SAFE_DEFAULTS)
         evd_definition_keep_rows(edit->definition, edit->replaced, evd_settings_stated(call, sent_settings(edit)));
@@ -124,7 +140,8 @@ static struct evd_analysis_plan next_plan(struct evd_call *call, const struct ed
                                     .actor = call->caller,
                                     .at = call->now_ms};
     if (edit->definition != NULL) {
-        analysis.number = evd_analysis_number_for(edit->plan, stored, edit->definition->name);
+        analysis.number = edit->numbered.number;
+        analysis.name_has_number = edit->numbered.name_has_number;
         analysis.imported_exclusions = evd_imported_exclusions_kept(edit->plan, edit->definition, arena);
     }
     next.numbered_seq = ++next.seq;
@@ -146,7 +163,8 @@ static struct evd_analysis_plan next_plan(struct evd_call *call, const struct ed
     return next;
 }
 
-static struct evd_outcome refuse_content(struct evd_call *call, const struct edit *edit) {
+static struct evd_outcome refuse_content(struct evd_call *call, const struct edit *edit,
+                                         const struct evd_analysis *stored) {
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_analysis_plan next = next_plan(call, edit);
     struct evd_errors *errors = EVD_NEW(arena, struct evd_errors);
@@ -165,6 +183,7 @@ static struct evd_outcome refuse_content(struct evd_call *call, const struct edi
             evd_errors_note(errors, EVD_TEXT("/definition/formId"), EVD_ERROR_UNKNOWN_FORM);
         if (edit->is_bias_form_unknown)
             evd_errors_note(errors, EVD_TEXT("/definition/biasFormId"), EVD_ERROR_UNKNOWN_FORM);
+        if (edit->number.bytes != NULL) evd_analysis_number_check(edit->number, edit->plan, stored, errors);
         evd_analysis_definition_check(edit->definition, next.sorting, errors);
         evd_analysis_main_check(edit->definition, edit->replaced, &next, errors);
         evd_sent_settings_check(call, sent_settings(edit), edit->replaced, errors);
@@ -196,7 +215,10 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
         return evd_stale_number(call, "methods", edit->methods->version, methods_version);
     if (edit->definition != NULL && evd_analysis_level(edit->definition) > evd_call_level(call))
         return evd_call_require_level(call, evd_analysis_level(edit->definition));
-    return refuse_content(call, edit);
+    /* The last release would print another number, and drop this one with its next update. */
+    if (edit->changes_number && evd_call_level(call) < EVD_LEVEL_SAFE_DEFAULTS)
+        return evd_call_require_level(call, EVD_LEVEL_SAFE_DEFAULTS);
+    return refuse_content(call, edit, stored);
 }
 
 static void edit_derive(struct evd_call *call) {
@@ -224,14 +246,17 @@ static void edit_derive(struct evd_call *call) {
 
 static void create_analysis_read(struct evd_call *call) {
     const struct evd_create_analysis_request *request = call->request;
-    edit_read(call,
-              (struct edit){.definition = request->definition, .clear = request->clear, .sorting = request->sorting});
+    edit_read(call, (struct edit){.definition = request->definition,
+                                  .number = request->number,
+                                  .clear = request->clear,
+                                  .sorting = request->sorting});
 }
 
 static void update_analysis_read(struct evd_call *call) {
     const struct evd_update_analysis_request *request = call->request;
     edit_read(call, (struct edit){.base_version = request->base_version,
                                   .definition = request->definition,
+                                  .number = request->number,
                                   .clear = request->clear,
                                   .sorting = request->sorting});
 }

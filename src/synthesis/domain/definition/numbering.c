@@ -1,63 +1,110 @@
 #include "evidenced/synthesis/domain/definition/numbering.h"
 
+#include "evidenced/domain/error_codes.h"
 #include "evidenced/records/list.h"
 
-static bool is_digit(char byte) {
-    return byte >= '0' && byte <= '9';
-}
+#include <string.h>
 
-static size_t count_digits(struct evd_text text, size_t from) {
-    size_t end = from;
-    while (end < text.size_bytes && is_digit(text.bytes[end]))
-        end++;
-    return end - from;
-}
+enum { MOST_DIGITS = 4 };
 
-struct evd_text evd_leading_number(struct evd_text name) {
-    const size_t digits = count_digits(name, 0);
-    size_t end = digits;
-    while (end < name.size_bytes && (name.bytes[end] == '.' || is_digit(name.bytes[end])))
-        end++;
-    const bool is_number = digits > 0 && end > digits + 1 && end < name.size_bytes && name.bytes[end] == ' ';
-    return is_number ? (struct evd_text){name.bytes, end} : (struct evd_text){0};
-}
-
-struct evd_text evd_typed_number(struct evd_text name) {
-    const struct evd_text number = evd_leading_number(name);
-    const size_t next = number.size_bytes + 1;
-    const bool is_quantity = next < name.size_bytes && name.bytes[next] >= 'a' && name.bytes[next] <= 'z';
-    return is_quantity ? ((struct evd_text){0}) : number;
+static size_t count_digits(struct evd_text text) {
+    size_t count = 0;
+    while (count < text.size_bytes && text.bytes[count] >= '0' && text.bytes[count] <= '9')
+        count++;
+    return count;
 }
 
 uint64_t evd_analysis_group_of(struct evd_text number) {
-    const size_t digits = count_digits(number, 0);
+    const size_t digits = count_digits(number);
     uint64_t group;
     return digits > 0 && evd_text_to_u64((struct evd_text){number.bytes, digits}, &group) ? group : 0;
 }
 
+/* The "8" of "4.8". Empty after the last part. */
+static struct evd_text later_parts(struct evd_text number) {
+    const size_t skipped = count_digits(number) + 1;
+    if (skipped >= number.size_bytes) return (struct evd_text){0};
+    return (struct evd_text){number.bytes + skipped, number.size_bytes - skipped};
+}
+
+static bool begins_with_part(struct evd_text number) {
+    return count_digits(number) <= MOST_DIGITS && evd_analysis_group_of(number) > 0;
+}
+
+bool evd_analysis_number_is_valid(struct evd_text number) {
+    const struct evd_text place = later_parts(number);
+    return begins_with_part(number) && begins_with_part(place) && number.bytes[count_digits(number)] == '.' &&
+           count_digits(place) == place.size_bytes;
+}
+
+/* The number in an old plan can have more than two parts. */
+int evd_analysis_number_compare(struct evd_text a, struct evd_text b) {
+    if (a.size_bytes == 0 || b.size_bytes == 0) return (a.size_bytes == 0) - (b.size_bytes == 0);
+    for (; a.size_bytes + b.size_bytes > 0; a = later_parts(a), b = later_parts(b)) {
+        const uint64_t of_a = evd_analysis_group_of(a), of_b = evd_analysis_group_of(b);
+        if (of_a != of_b) return of_a < of_b ? -1 : 1;
+    }
+    return 0;
+}
+
+static void note(struct evd_errors *errors, struct evd_text message) {
+    evd_errors_add(errors, EVD_TEXT("/number"), evd_error_code_name(EVD_ERROR_INVALID_ANALYSIS), message);
+}
+
+void evd_analysis_number_check(struct evd_text number, const struct evd_analysis_plan *plan,
+                               const struct evd_analysis *stored, struct evd_errors *errors) {
+    if (stored != NULL && stored->number.size_bytes > 0 && evd_text_equal(stored->number, number)) return;
+    if (!evd_analysis_number_is_valid(number)) {
+        note(errors,
+             EVD_TEXT("An analysis's number is two whole numbers from 1 to 9999 joined by a point, such as 1.2."));
+        return;
+    }
+    for (size_t i = 0; i < plan->analyses.count; i++) {
+        const struct evd_analysis *other = &plan->analyses.items[i];
+        if (other == stored || evd_analysis_number_compare(other->number, number) != 0) continue;
+        note(errors, evd_text_print(errors->arena, "“" EVD_TEXT_FMT "” already has the number " EVD_TEXT_FMT ".",
+                                    EVD_TEXT_ARG(other->definition->name), EVD_TEXT_ARG(other->number)));
+        return;
+    }
+}
+
+static bool begins_with_number(struct evd_text title, struct evd_text number) {
+    return number.size_bytes > 0 && title.size_bytes > number.size_bytes && title.bytes[number.size_bytes] == ' ' &&
+           evd_text_equal((struct evd_text){title.bytes, number.size_bytes}, number);
+}
+
 struct evd_text evd_title_without_number(struct evd_text title, struct evd_text number) {
-    if (number.size_bytes == 0 || !evd_text_equal(evd_leading_number(title), number)) return title;
+    if (!begins_with_number(title, number)) return title;
     return (struct evd_text){title.bytes + number.size_bytes + 1, title.size_bytes - number.size_bytes - 1};
 }
 
-static bool fits_numbering(const struct evd_analysis_plan *plan, const struct evd_analysis *stored,
-                           struct evd_text number) {
-    uint64_t last_group = 0;
-    for (size_t i = 0; i < plan->analyses.count; i++) {
-        const struct evd_text used = plan->analyses.items[i].number;
-        if (evd_text_equal(used, number)) return false;
-        if (evd_analysis_group_of(used) > last_group) last_group = evd_analysis_group_of(used);
-    }
-    const bool is_first = plan->analyses.count == 0 || stored == plan->analyses.items;
-    if (last_group == 0) return is_first && evd_text_equal(number, EVD_TEXT("1.1"));
-    return evd_analysis_group_of(number) > 0 && evd_analysis_group_of(number) - 1 <= last_group;
+struct evd_numbered_name evd_numbered_name_of(const struct evd_analysis *stored, struct evd_text number,
+                                              struct evd_text name) {
+    if (stored == NULL || !stored->name_has_number || !begins_with_number(name, stored->number))
+        return (struct evd_numbered_name){.number = number, .name = name};
+    if (evd_text_equal(number, stored->number))
+        return (struct evd_numbered_name){.number = number, .name = name, .name_has_number = true};
+    return (struct evd_numbered_name){.number = number, .name = evd_title_without_number(name, stored->number)};
 }
 
-struct evd_text evd_analysis_number_for(const struct evd_analysis_plan *plan, const struct evd_analysis *stored,
-                                        struct evd_text name) {
-    const struct evd_text typed = evd_typed_number(name);
-    if (typed.size_bytes > 0 && fits_numbering(plan, stored, typed)) return typed;
-    return stored == NULL ? ((struct evd_text){0}) : stored->number;
+static struct evd_text text_at(const char *bytes) {
+    struct evd_text text;
+    memcpy(&text, bytes, sizeof text);
+    return text;
+}
+
+void evd_sort_by_number(void *items, size_t count, size_t item_bytes, size_t offset, struct evd_arena *arena) {
+    if (count < 2) return;
+    const char *given = evd_arena_copy(arena, items, count * item_bytes);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_text number = text_at(given + i * item_bytes + offset);
+        size_t earlier = 0;
+        for (size_t other = 0; other < count; other++) {
+            const int order = evd_analysis_number_compare(text_at(given + other * item_bytes + offset), number);
+            earlier += order < 0 || (order == 0 && other < i);
+        }
+        memcpy((char *)items + earlier * item_bytes, given + i * item_bytes, item_bytes);
+    }
 }
 
 static bool is_imported(const struct evd_analysis_plan *plan, const struct evd_analysis_exclusion *exclusion) {

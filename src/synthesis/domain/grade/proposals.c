@@ -58,10 +58,11 @@ static struct evd_text without_grouping(struct evd_text name) {
 /* If the title has a time already, evd_finding_name replaces that by the subgroup's. */
 static struct evd_text outcome_name(const struct evd_pooling *pooling, struct evd_text subgroup,
                                     struct evd_arena *arena) {
-    const struct evd_analysis_definition *definition = pooling->view.analysis->definition;
-    const struct evd_text title = evd_text_trim(definition->name),
-                          name = title.size_bytes > 0 ? evd_title_without_number(title, pooling->view.analysis->number)
-                                                      : pooling->outcome;
+    const struct evd_analysis *analysis = pooling->view.analysis;
+    const struct evd_analysis_definition *definition = analysis->definition;
+    const struct evd_text whole = evd_text_trim(definition->name),
+                          title = analysis->name_has_number ? evd_title_without_number(whole, analysis->number) : whole,
+                          name = title.size_bytes > 0 ? title : pooling->outcome;
     bool is_time =
         definition->subgroups_within.value == EVD_WITHIN_TIME && evd_follow_up_of(subgroup).kind == EVD_FOLLOW_UP_DAYS;
     if (is_time && !evd_title_may_state_time(name, arena))

@@ -208,11 +208,12 @@ static const struct evd_pooling *add_analysis(struct evd_imported_project *proje
     const size_t at = project->plan.analyses.count++;
     struct evd_analysis *analysis = &project->plan.analyses.items[at];
     struct evd_planned_analysis *planned = &project->analyses[at];
+    const bool has_number = evd_analysis_number_is_valid(given->number);
     *analysis = (struct evd_analysis){.id = evd_made_id("analysis", project->form, project->form, at),
                                       .version = 1,
                                       .definition = definition,
-                                      .number = given->number.size_bytes > 0 ? evd_leading_number(definition->name)
-                                                                             : (struct evd_text){0},
+                                      .number = has_number ? given->number : ((struct evd_text){0}),
+                                      .name_has_number = has_number,
                                       .imported_exclusions = excluded_studies(definition, arena),
                                       .is_correlation_assumed = definition->row_correlation.size_bytes > 0};
     *planned = (struct evd_planned_analysis){

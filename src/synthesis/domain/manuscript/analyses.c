@@ -86,11 +86,8 @@ static void take_own_numbers(struct evd_written_analyses analyses, struct evd_ar
     for (const struct evd_written_analysis *each = analyses.items; each < end; each++)
         if (evd_analysis_group_of(each->number) > last_group) last_group = evd_analysis_group_of(each->number);
     for (struct evd_written_analysis *each = analyses.items; each < end; each++) {
-        if (each->number.size_bytes == 0) {
-            each->number = evd_text_print(arena, "%llu.%zu", last_group + 1, ++added);
-            continue;
-        }
-        each->title = evd_title_without_number(each->title, each->number);
+        if (each->name_has_number) each->title = evd_title_without_number(each->title, each->number);
+        if (each->number.size_bytes == 0) each->number = evd_text_print(arena, "%llu.%zu", last_group + 1, ++added);
     }
 }
 
@@ -119,7 +116,10 @@ void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena 
     if (are_numbered) take_own_numbers(analyses, arena);
     for (struct evd_written_analysis *each = analyses.items; !has_main && each < end; each++)
         each->role = EVD_ANALYSIS_MAIN;
-    if (!are_numbered) sort_by_place(analyses, arena);
+    if (are_numbered)
+        EVD_SORT_BY_NUMBER(analyses.items, analyses.count, number, arena);
+    else
+        sort_by_place(analyses, arena);
     for (struct evd_written_analysis *each = analyses.items; each < end; each++) {
         attach_to_main(analyses, each);
         for (const struct evd_written_analysis *other = analyses.items; other < end; other++)

@@ -325,6 +325,7 @@ struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report
     struct evd_buffer out;
     evd_buffer_init(&out, scratch, 4 * EVD_KIB);
     written.number = keep(keeping, view->analysis->number);
+    written.name_has_number = view->analysis->name_has_number;
     keep_results(keeping, report, view, &out);
     keep_subject(keeping, report);
     keep_plots(keeping, report, renderer->analysis(report, scratch));

@@ -111,7 +111,7 @@ void evd_page_write_findings(const struct evd_page_writer *writer) {
         evd_html_markup(out, "</ul>\n");
     }
     for (size_t i = 0; i < content->analyses.count; i++) {
-        if (has_finding(content, content->analyses.items[i].analysis->id)) continue;
+        if (has_finding(content, writer->analyses[i].result->analysis->id)) continue;
         if (others++ == 0)
             evd_buffer_print(out, "<h3>%s</h3>\n<ul class=\"findings\">\n",
                              content->findings.count == 0 ? "Analyses" : "Other analyses");

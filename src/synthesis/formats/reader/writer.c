@@ -2,6 +2,7 @@
 
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
+#include "evidenced/synthesis/domain/definition/numbering.h"
 #include "evidenced/synthesis/domain/manuscript/grade/section.h"
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 #include "evidenced/synthesis/formats/figures/flow_write.h"
@@ -86,11 +87,13 @@ static void index_analyses(struct evd_page_writer *writer) {
             (struct evd_page_analysis){.result = result,
                                        .format = evd_meta_format_of_view(result, measure, writer->arena),
                                        .number = i + 1,
+                                       .stored_number = result->analysis->number,
                                        .title = result->title};
         for (size_t at = 0; at < manuscript->sections.count; at++)
             if (evd_uuid_equal(manuscript->sections.items[at].analysis, result->analysis->id))
                 locate(&writer->analyses[i], &manuscript->sections.items[at]);
     }
+    EVD_SORT_BY_NUMBER(writer->analyses, writer->content->analyses.count, stored_number, writer->arena);
 }
 
 void evd_page_writer_init(struct evd_page_writer *writer, const struct evd_reader_page *page, struct evd_buffer *out) {

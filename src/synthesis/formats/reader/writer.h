@@ -18,7 +18,8 @@ struct evd_page_report {
 struct evd_page_analysis {
     const struct evd_analysis_result *result;
     struct evd_meta_format format;
-    size_t number; /* from 1, for ids */
+    size_t number;                 /* from 1, for ids */
+    struct evd_text stored_number; /* such as "1.2", by which the analyses are sorted; or empty */
     struct evd_text title;
     struct evd_text plot_id; /* of its forest plot, or else of its section */
 };

@@ -3,7 +3,30 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/synthesis/domain/definition/numbering.h"
+
+static bool is_digit(char byte) {
+    return byte >= '0' && byte <= '9';
+}
+
+/* The "1.2" of "1.2 Pain", but also the "2.5" of "2.5 mg". Empty for another name. */
+static struct evd_text leading_number(struct evd_text name) {
+    size_t digits = 0;
+    while (digits < name.size_bytes && is_digit(name.bytes[digits]))
+        digits++;
+    size_t end = digits;
+    while (end < name.size_bytes && (name.bytes[end] == '.' || is_digit(name.bytes[end])))
+        end++;
+    const bool is_number = digits > 0 && end > digits + 1 && end < name.size_bytes && name.bytes[end] == ' ';
+    return is_number ? ((struct evd_text){name.bytes, end}) : ((struct evd_text){0});
+}
+
+/* As leading_number, for a name that a person typed. Empty if a lower-case letter follows, as in "2.5 mg". */
+static struct evd_text typed_number(struct evd_text name) {
+    const struct evd_text number = leading_number(name);
+    const size_t next = number.size_bytes + 1;
+    const bool is_quantity = next < name.size_bytes && name.bytes[next] >= 'a' && name.bytes[next] <= 'z';
+    return is_quantity ? ((struct evd_text){0}) : number;
+}
 
 static bool has_reason_of_import(const struct evd_analysis_exclusion *exclusion) {
     return evd_text_equal(evd_text_trim(exclusion->reason),
@@ -13,7 +36,7 @@ static bool has_reason_of_import(const struct evd_analysis_exclusion *exclusion)
 bool evd_plan_lacks_numbers(const struct evd_analysis_plan *plan) {
     for (size_t i = 0; plan->numbered_seq != plan->seq && i < plan->analyses.count; i++) {
         const struct evd_analysis_definition *definition = plan->analyses.items[i].definition;
-        if (evd_leading_number(definition->name).size_bytes > 0) return true;
+        if (leading_number(definition->name).size_bytes > 0) return true;
         for (size_t at = 0; at < definition->exclusions.count; at++)
             if (has_reason_of_import(&definition->exclusions.items[at])) return true;
     }
@@ -29,11 +52,10 @@ static bool was_imported(const struct evd_analysis *analysis) {
 }
 
 static struct evd_text number_of(const struct evd_analysis *analysis) {
-    const struct evd_text name = analysis->definition->name, typed = evd_typed_number(name);
+    const struct evd_text name = analysis->definition->name, typed = typed_number(name);
     if (analysis->number.size_bytes > 0) return analysis->number;
-    return typed.size_bytes == 0 && evd_leading_number(name).size_bytes > 0 && was_imported(analysis)
-               ? evd_leading_number(name)
-               : typed;
+    return typed.size_bytes == 0 && leading_number(name).size_bytes > 0 && was_imported(analysis) ? leading_number(name)
+                                                                                                  : typed;
 }
 
 /* Do the names begin with distinct numbers? A name may also begin with a dose, so the first must be 1.1 or RevMan's. */
@@ -45,6 +67,13 @@ static bool names_have_numbers(const struct evd_analysis_plan *plan, const struc
             if (evd_text_equal(number_of(other), number_of(each))) return false;
     return first->number.size_bytes > 0 || evd_text_equal(number_of(first), EVD_TEXT("1.1")) ||
            (origin != NULL && origin->kind.value != EVD_ORIGIN_SHEET && was_imported(first));
+}
+
+/* An analysis that 0.9.0 only carried over from a plan of this release has its number already. */
+static void take_number(struct evd_analysis *analysis) {
+    if (analysis->number.size_bytes > 0) return;
+    analysis->number = number_of(analysis);
+    analysis->name_has_number = analysis->number.size_bytes > 0;
 }
 
 static struct evd_uuids imported_exclusions_of(const struct evd_analysis_definition *definition,
@@ -64,7 +93,7 @@ const struct evd_analysis_plan *evd_plan_with_numbers(const struct evd_analysis_
     copy->analyses.items =
         evd_arena_copy(arena, plan->analyses.items, plan->analyses.count * sizeof *plan->analyses.items);
     for (struct evd_analysis *each = copy->analyses.items; each < copy->analyses.items + copy->analyses.count; each++) {
-        if (are_numbered) each->number = number_of(each);
+        if (are_numbered) take_number(each);
         each->imported_exclusions = imported_exclusions_of(each->definition, arena);
     }
     return copy;

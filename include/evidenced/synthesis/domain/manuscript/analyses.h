@@ -21,6 +21,7 @@ struct evd_written_analysis {
     struct evd_text sides;  /* "Aspirin versus Placebo"; empty unless both are named */
     bool has_default_sides; /* "Experimental versus Control" is no comparison of its own */
     bool title_has_sides;
+    bool name_has_number; /* as stored */
     enum evd_analysis_role role;
     struct evd_text method; /* equal for analyses that follow the same rules */
     bool has_total;
@@ -89,8 +90,8 @@ struct evd_written_analyses {
 
 /**
  * Sort them, the main analyses of primary outcomes first, then the other main ones, and number them from 1. If any has
- * a stored number, such as "1.2", they keep their order and those numbers, and any without one form a further group. If
- * none is main, all become so. One that belongs to another loses its funnel plot and its tests.
+ * a stored number, such as "1.2", and no two the same, they are sorted by those instead, and any without one form a
+ * last group. If none is main, all become so. One that belongs to another loses its funnel plot and its tests.
  */
 void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena);
 

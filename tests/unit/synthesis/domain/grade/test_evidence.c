@@ -132,8 +132,8 @@ END_TEST
 
 START_TEST(a_proposal_drops_the_numbers_of_analyses_and_totals_that_subgroups_repeat) {
     const struct evd_meta_data trials[] = {counts(5, 50, 10, 50), counts(9, 100, 40, 100)};
-    const char *const names[] = {"1.1 Pain", "1.2 Pain by blinding", "2.5 Gy or more"}, *const numbers[] = {"1.1",
-                                                                                                            "1.2", ""};
+    const char *const names[] = {"1.1 Pain", "1.2 Pain by blinding", "2.5 Gy or more"}, *const numbers[] = {
+                                                                                            "1.1", "1.2", "2.5"};
     struct evd_grade_proposal proposal = {0};
     struct evd_grade_summary summary = {.proposals.items = &proposal};
     struct evd_uuid_map totals;
@@ -142,6 +142,7 @@ START_TEST(a_proposal_drops_the_numbers_of_analyses_and_totals_that_subgroups_re
         struct evd_pooling *pooling = pooling_of(EVD_META_RR, trials, 2);
         pooling->view.analysis->definition->name = evd_text_from(names[i]);
         pooling->view.analysis->number = evd_text_from(numbers[i]);
+        pooling->view.analysis->name_has_number = i < 2;
         pooling->meta.settings.has_subgroups = i == 1;
         evd_grade_propose(&summary, pooling, &totals, test_arena());
     }
