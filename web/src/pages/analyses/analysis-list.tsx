@@ -10,12 +10,13 @@ import { groupBy } from '../../rules/tree';
 import { Icon } from '../../ui/icon';
 import { SideLink } from '../../ui/side-link';
 import type { Analysis } from './definition';
+import { inNumberOrder, numberedName } from './numbering';
 import { ROLE_NAMES, roleOf } from './role';
 import { ScriptLink } from './scripts/script-link';
 import type { Synthesis } from './syntheses/kind';
 import { isScript, kindOf } from './syntheses/kinds';
 import { useSynthesisNames } from './syntheses/use-names';
-import { comparisonText, nameText } from './wording';
+import { comparisonText } from './wording';
 
 type Props = { list: Schemas['AnalysisList']; syntheses: Synthesis[]; conclusions: Conclusion[]; shown?: string };
 
@@ -32,7 +33,8 @@ export function AnalysisList({ list: { items, sorting }, syntheses, conclusions,
   const unpooled = syntheses.filter(({ definition }) => !isScript(definition));
   const scope = items.some(({ id }) => id === shown) ? `?analysis=${shown}` : '';
 
-  function row({ id, definition }: Analysis) {
+  function row(analysis: Analysis) {
+    const { id, definition } = analysis;
     const conclusion = conclusions.find(({ analysisId }) => analysisId === id);
     const details = [
       definition.restrictions?.[0] && keptOf(definition),
@@ -42,7 +44,7 @@ export function AnalysisList({ list: { items, sorting }, syntheses, conclusions,
     return (
       <a key={id} class="item" href={link('analyses', id)} aria-current={id === shown && 'page'}>
         <span class="grow">
-          {nameText(definition)} <small>{details.filter(Boolean).join(' · ')}</small>
+          {numberedName(analysis)} <small>{details.filter(Boolean).join(' · ')}</small>
         </span>
         {conclusion && <Diamond row={conclusion} />}
       </a>
@@ -60,12 +62,14 @@ export function AnalysisList({ list: { items, sorting }, syntheses, conclusions,
         )}
       </div>
       <div ref={root} class="side-scroll analysis-list" role="group" aria-label="Analyses">
-        {[...groupBy(items, ({ definition }) => comparisonText(definition, sorting))].map(([comparison, group]) => (
-          <Fragment key={comparison}>
-            <p class="eyebrow">{comparison || 'Without a comparison'}</p>
-            {group.map(row)}
-          </Fragment>
-        ))}
+        {[...groupBy(inNumberOrder(items), ({ definition }) => comparisonText(definition, sorting))].map(
+          ([comparison, group]) => (
+            <Fragment key={comparison}>
+              <p class="eyebrow">{comparison || 'Without a comparison'}</p>
+              {group.map(row)}
+            </Fragment>
+          ),
+        )}
         {scripts.length > 0 && <p class="eyebrow">Your own scripts</p>}
         {scripts.map((synthesis) => (
           <ScriptLink key={synthesis.id} synthesis={synthesis} isShown={synthesis.id === shown} />

@@ -2,7 +2,7 @@ import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../../api/context';
 import { measureOf, modelOf, proposedMethods } from '../../../rules/analysis';
 import { basisOfAnalysis } from '../../../rules/outcome-meaning';
-import { Button, Field } from '../../../ui/controls';
+import { Button } from '../../../ui/controls';
 import { useAction, useNavigate } from '../../../ui/hooks';
 import { Card, ErrorNote, Note } from '../../../ui/layout';
 import { useUnsent } from '../../../ui/unsent';
@@ -16,30 +16,32 @@ import {
   absentSettings,
   applicable,
   combined,
-  SETTINGS,
   withIds,
   withPlainAxis,
   type Analysis,
   type Definition,
 } from '../definition';
 import { NoData } from '../proposals/no-data';
+import { numberInName, withoutPrefix } from '../numbering';
 import { explainStale } from '../../../api/failure';
 import { ChangedNote } from './changed-note';
 import { ComparisonFields } from './comparison-fields';
 import { MeaningFields } from './meaning-fields';
 import { MoreFields } from './more-fields';
+import { NameFields } from './name-fields';
 import { OutcomeFields } from './outcome-fields';
 import { PlotFields } from './plot-fields';
 import { RegressionFields } from './regression-fields';
 import { UnitFields } from './unit-fields';
 
 type Props = { source?: string; isCopy: boolean; list: Schemas['AnalysisList']; survey: Schemas['AnalysisProposals'] };
-/** `base` is the version that Save replaces. */
-type Draft = { base?: Analysis; input: Definition };
+/** `base` is the version that Save replaces. `number` is absent until the person types in its field. */
+type Draft = { base?: Analysis; input: Definition; number?: string };
 
 function firstDraft({ source, isCopy, list, survey }: Props, stored?: Analysis): Draft | undefined {
   const input = stored && withSortedNames(stored.definition, survey.outcomeSorting);
-  if (input && isCopy) return { input: { ...input, name: `${input.name} (copy)` } };
+  if (input && isCopy)
+    return { input: { ...input, name: `${withoutPrefix(input.name, numberInName(stored))} (copy)` } };
   if (source) return input && { base: stored, input };
   const form = survey.forms.find(({ outcomes }) => outcomes.length > 0);
   if (!form) return undefined;
@@ -83,12 +85,13 @@ export function Editor(props: Props) {
   const draft = unsent ?? firstDraft(props, stored);
   if (!draft)
     return source ? <Note tone="warn">This analysis no longer exists.</Note> : <NoData forms={survey.forms} />;
-  const { base, input } = draft;
+  const { base, input, number = base?.number ?? '' } = draft;
+  const prefix = base ? numberInName(base) : '';
   const definition = applicable(input);
   const suggested = !source && survey.arms.some((arm) => arm.new) ? survey.sorting : undefined;
   const onChange = (change: Partial<Definition>) =>
     setUnsent({
-      base,
+      ...draft,
       input: withIds(changed(input, source ? change : withProposedModel(input, change), list), survey.forms),
     });
   const fields = { definition, survey, onChange };
@@ -104,15 +107,32 @@ export function Editor(props: Props) {
     const clear = absentSettings(sent);
     // A new analysis takes the review's model unless it has one. The editor has no field for the critical risk.
     const declined = clear.filter((setting) => setting !== 'model' && setting !== 'criticalRisk');
+    const typed = number.trim() || undefined;
+    const renumbers = typed !== base?.number;
     const send = () =>
       base && stored
         ? api.post(
             '/analyses/{analysis}',
             { analysis: base.id },
-            { baseVersion: base.version, definition: sent, clear },
+            {
+              baseVersion: base.version,
+              definition: sent,
+              number: renumbers ? typed : undefined,
+              clear: renumbers && !typed ? [...clear, 'number'] : clear,
+            },
             { refresh: false },
           )
-        : api.post('/analyses', {}, { definition: sent, clear: declined, sorting: suggested }, { refresh: false });
+        : api.post(
+            '/analyses',
+            {},
+            {
+              definition: { ...sent, name: withoutPrefix(sent.name, prefix) },
+              number: typed,
+              clear: declined,
+              sorting: suggested,
+            },
+            { refresh: false },
+          );
     void action.run(() => send().then(leave, explainStale));
   }
 
@@ -121,13 +141,13 @@ export function Editor(props: Props) {
       {suggested && <SuggestedArms sorting={suggested} arms={survey.arms} />}
       <fieldset disabled={action.busy}>
         <Card>
-          <Field label={SETTINGS.name}>
-            <input
-              required
-              value={definition.name}
-              onInput={(event) => onChange({ name: event.currentTarget.value })}
-            />
-          </Field>
+          <NameFields
+            name={definition.name}
+            prefix={prefix}
+            number={number}
+            onName={(name) => onChange({ name })}
+            onNumber={(next) => setUnsent({ ...draft, number: next })}
+          />
           <ComparisonFields {...fields} sorting={suggested ?? list.sorting} />
           <OutcomeFields {...fields} />
           <UnitFields {...fields} />
@@ -145,7 +165,9 @@ export function Editor(props: Props) {
           <ChangedNote base={base} mine={input} theirs={stored}>
             <Button
               action={action}
-              onClick={() => setUnsent({ base: stored, input: combined(base.definition, input, stored.definition) })}
+              onClick={() =>
+                setUnsent({ ...draft, base: stored, input: combined(base.definition, input, stored.definition) })
+              }
             >
               Add my changes to theirs
             </Button>

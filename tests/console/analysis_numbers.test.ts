@@ -1,0 +1,40 @@
+// An analysis's number has a field of its own, beside the name.
+import assert from 'node:assert/strict';
+import { importFile, revManFile } from '../http/support/revman.js';
+import { audit, click, sees } from './browser.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
+
+story('an imported analysis is renamed, renumbered and copied, and never shows two numbers', async () => {
+  const rows = { 'Aas 1957': [10, 20] as [number, number] };
+  const plots = ['Death', 'Stroke'].map((name) => ({ drug: 'Aspirin', name, rows }));
+  const { review, get } = await importFile(daemon, revManFile(plots));
+  const [{ id }] = (await get('/analyses')).items;
+  const page = await open(review.admin, `/projects/${review.project}/analyses/${id}/edit`);
+  const name = page.getByRole('textbox', { name: 'Title', exact: true });
+  const number = page.getByLabel('Number in the paper');
+  const list = page.getByRole('group', { name: 'Analyses' });
+  const edit = () => page.getByRole('link', { name: 'Edit', exact: true }).click();
+  const save = () => click(page, 'Save and show the plot');
+  assert.deepEqual([await name.inputValue(), await number.inputValue()], ['Death', '1.1']);
+  await audit(page, 'analysis-number');
+
+  await name.fill('2.5 Gy');
+  await number.fill('2.1');
+  await save();
+  await sees(page, '“2.1 Stroke” already has the number 2.1.');
+  await number.fill('10.1');
+  await save();
+  await sees(list, /2\.1 Stroke.*10\.1 2\.5 Gy/s);
+
+  await edit();
+  await number.fill('');
+  await save();
+  await list.getByRole('link', { name: /^2\.5 Gy/ }).waitFor();
+
+  await list.getByRole('link', { name: /^2\.1 Stroke/ }).click();
+  await sees(page.locator('.analysis h2').first(), 'Stroke');
+  await click(page, 'More › Copy');
+  assert.deepEqual([await name.inputValue(), await number.inputValue()], ['Stroke (copy)', '']);
+});
