@@ -3,7 +3,10 @@
 
 #include "evidenced/store/store.h"
 
-/** The catalogue's `erases`: true for the erasure of a person, and for the last step of a project's deletion. */
+/**
+ * The catalogue's `erases`: true for the erasure of a person, for the last step of a project's deletion, and for a
+ * write that clears personal data inside a project.
+ */
 bool evd_write_erases(const struct evd_write *write, evd_uuid *ret_project);
 
 #endif

@@ -1,10 +1,11 @@
 // Erased data leaves the data directory, and our files are private. Faults are in tests/store/test_faults_purge.c.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { chmodSync, copyFileSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { until } from './locks/cluster.js';
-import { asOperator } from './support/caller.js';
+import { asOperator, Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import {
   assertInTables,
@@ -16,8 +17,10 @@ import {
   SECRETS,
 } from './support/erasure.js';
 import { ctl, dataOf, evidencectl } from './support/integrity.js';
+import { startMailServer } from './support/mail_server.js';
 import { Review } from './support/review.js';
-import { onMongoDB } from './support/upgrade.js';
+import { body } from './support/screening.js';
+import { onMongoDB, stop } from './support/upgrade.js';
 
 let daemon: Daemon;
 before(async () => {
@@ -61,6 +64,39 @@ test('a backup right after an erasure lacks the name, and every file is private'
   operate(['backup', `${data}/backup`]);
   assert.equal(filesWith(data, SECRETS.name), '');
   assert.equal(execFileSync('find', [data, '-ignore_readdir_race', '-perm', '/077'], { encoding: 'utf8' }), '');
+});
+
+test('the address of a used or revoked invitation leaves every file', { skip: onMongoDB }, async (context) => {
+  const server = await startMailServer();
+  context.after(() => server.stop());
+  const mailing = await Daemon.start({ ...server.options, 'console-url': 'https://example.org/' });
+  context.after(() => mailing.done());
+  const { admin, path } = await Review.create(mailing);
+  async function invite(name: string) {
+    const request = { secret: randomUUID(), roles: ['reviewer'], address: `${name}@example.org` };
+    const { id } = await body(admin.post(`${path}/invitations`, request));
+    await server.received();
+    return { id, name, secret: request.secret };
+  }
+  function filesAfterPurge(name: string): string {
+    ctl(['store', 'purge', '--control', mailing.control]);
+    return filesWith(dataOf(mailing), name);
+  }
+  const used = await invite('zkqxvjwmhbgfypcd'),
+    revoked = await invite('wjxqvzkfmgyhbpdl'),
+    open = await invite('kxzwqvjpybmhgftn');
+  await stop(mailing);
+  await mailing.restart();
+  for (const { name } of [used, revoked]) assert.match(filesAfterPurge(name), /\.sst$/m);
+
+  const invitee = new Caller(mailing);
+  await body(invitee.post(`${path}/join`, { secret: used.secret }));
+  await body(invitee.ask('DELETE', `/v1/people/${invitee.id}`));
+  assert.equal(filesAfterPurge(used.name), '');
+
+  await body(admin.ask('POST', `${path}/invitations/${revoked.id}/revoke`)); // its addressee has no account to erase
+  assert.equal(filesAfterPurge(revoked.name), '');
+  assert.match(filesAfterPurge(open.name), /\.sst$/m);
 });
 
 test('a dump is private, also over a readable file', async () => {

@@ -23,7 +23,7 @@ static void note(void *self, enum evd_checkpoint_event event, const char *path, 
 }
 
 static bool erases(const struct evd_write *write, evd_uuid *ret_project) {
-    *ret_project = evd_uuid_nil();
+    *ret_project = write->key.project;
     return write->key.in == NOTES && write->kind == EVD_DELETE;
 }
 
@@ -148,6 +148,19 @@ START_TEST(a_rename_leaves_it_and_an_erasure_deletes_it) {
 }
 END_TEST
 
+START_TEST(an_erasure_inside_a_project_leaves_it) {
+    const struct evd_key key = key_in(NOTES, 1, 1);
+    make_old_store();
+    ck_assert(opens());
+    ck_assert_int_eq(WRITE(inserting(key, IMAGE(.version = 1))), EVD_STORE_OK);
+    ck_assert_int_eq(WRITE(deleting(key, IMAGE(.version = 1))), EVD_STORE_OK);
+    evd_store_purge(store, PATIENCE_MS);
+    ck_assert_int_eq(evd_store_purge_state(store).status, EVD_PURGE_DONE);
+    ck_assert(exists(""));
+    suite_close();
+}
+END_TEST
+
 START_TEST(a_purge_fails_while_the_checkpoint_cannot_be_deleted) {
     make_old_store();
     ck_assert(opens());
@@ -171,5 +184,6 @@ END_TEST
 
 EVD_TEST_MAIN("store: checkpoint", the_format_rises_only_once_the_checkpoint_is_whole,
               a_running_store_deletes_it_after_seven_days, one_that_is_dated_in_the_future_is_kept_no_longer,
-              a_rename_leaves_it_and_an_erasure_deletes_it, a_purge_fails_while_the_checkpoint_cannot_be_deleted,
+              a_rename_leaves_it_and_an_erasure_deletes_it, an_erasure_inside_a_project_leaves_it,
+              a_purge_fails_while_the_checkpoint_cannot_be_deleted,
               a_checkpoint_that_serves_as_the_store_is_not_replaced)

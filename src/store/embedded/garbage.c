@@ -53,7 +53,10 @@ bool evd_garbage_stage_erasure(const struct evd_embedded *store, const struct ev
     const struct evd_catalogue *catalogue = store->base.catalogue;
     struct evd_garbage erased = {.key = write->key, .sequence = sequence};
     if (catalogue->erases == NULL || !catalogue->erases(write, &erased.key.project)) return false;
-    assert(evd_uuid_is_nil(write->key.project));
+    if (!evd_uuid_is_nil(write->key.project)) {
+        assert(evd_uuid_equal(erased.key.project, write->key.project));
+        erased.sequence |= EVD_GARBAGE_ONE_COLLECTION;
+    }
     erased.value = evd_clock_wall_ms(store->clock);
     put(batch, EVD_GARBAGE_ERASED, &erased);
     return true;

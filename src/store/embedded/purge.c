@@ -72,10 +72,9 @@ static bool probe(const struct evd_embedded *store, const struct evd_record_rang
     return is_read;
 }
 
-/* Compacts a project's records. The space estimate covers all live records, because tables span projects and a deleted
+/* Compacts a range of records. The space estimate covers all live records, because tables span projects and a deleted
  * project may have been loaded again. */
-static enum evd_purge_status rewrite_records(struct evd_embedded *store, evd_uuid project) {
-    const struct evd_record_range range = evd_record_range_of(project, 0, UINT8_MAX);
+static enum evd_purge_status rewrite_records(struct evd_embedded *store, struct evd_record_range range) {
     bool is_empty = false;
     if (!probe(store, &range, &is_empty)) return EVD_PURGE_FAILED;
     uint64_t all_bytes = property(store, EVD_FAMILY_RECORDS, "rocksdb.live-sst-files-size");
@@ -84,19 +83,32 @@ static enum evd_purge_status rewrite_records(struct evd_embedded *store, evd_uui
                    evd_compaction_space(all_bytes > dead_bytes ? all_bytes - dead_bytes : 0));
 }
 
-/* Compacts all that the markers name. Deleted projects come first, because that frees space. Their index entries are
+static bool is_of_one_collection(const struct evd_garbage *marker) {
+    return (marker->sequence & EVD_GARBAGE_ONE_COLLECTION) != 0;
+}
+
+static struct evd_record_range range_of(const struct evd_garbage *marker) {
+    const struct evd_key *key = &marker->key;
+    return is_of_one_collection(marker) ? evd_record_range_of(key->project, key->in, key->in)
+                                        : evd_record_range_of(key->project, 0, UINT8_MAX);
+}
+
+/* Compacts all that the markers name. Projects come first, because a deleted one frees space. Its index entries are
  * scattered, so the whole index is compacted. */
 static enum evd_purge_status rewrite_tables(struct evd_embedded *store, const struct evd_garbage *markers,
                                             size_t count) {
     enum evd_purge_status status = EVD_PURGE_DONE;
-    evd_uuid project = evd_uuid_nil();
+    struct evd_record_range previous = {0};
+    bool has_deleted_project = false;
     for (size_t i = 0; i < count && status == EVD_PURGE_DONE; i++) {
-        if (evd_uuid_equal(markers[i].key.project, project)) continue;
-        project = markers[i].key.project;
-        status = rewrite_records(store, project);
+        const struct evd_record_range range = range_of(&markers[i]);
+        if (evd_uuid_is_nil(markers[i].key.project) || memcmp(&range, &previous, sizeof range) == 0) continue;
+        has_deleted_project |= !is_of_one_collection(&markers[i]);
+        previous = range;
+        status = rewrite_records(store, range);
     }
-    if (status == EVD_PURGE_DONE) status = rewrite_records(store, evd_uuid_nil());
-    if (status != EVD_PURGE_DONE || evd_uuid_is_nil(project)) return status;
+    if (status == EVD_PURGE_DONE) status = rewrite_records(store, evd_record_range_of(evd_uuid_nil(), 0, UINT8_MAX));
+    if (status != EVD_PURGE_DONE || !has_deleted_project) return status;
     return rewrite(store, EVD_FAMILY_INDEX, NULL, property(store, EVD_FAMILY_INDEX, "rocksdb.live-sst-files-size"));
 }
 
@@ -148,7 +160,7 @@ static bool retire_files(struct evd_embedded *store, const struct evd_garbage *m
 
 static bool spare_checkpoint(const struct evd_garbage *markers, size_t count) {
     for (size_t i = 0; i < count; i++)
-        if (markers[i].sequence != EVD_GARBAGE_MINOR) return false;
+        if (markers[i].sequence != EVD_GARBAGE_MINOR && !is_of_one_collection(&markers[i])) return false;
     return true;
 }
 

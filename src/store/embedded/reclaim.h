@@ -18,7 +18,7 @@
 enum evd_garbage_kind { EVD_GARBAGE_BULKY = 1, EVD_GARBAGE_ERASED = 2 };
 
 struct evd_garbage {
-    struct evd_key key; /* BULKY: a deleted record. ERASED: `project` is the deleted project, or nil */
+    struct evd_key key; /* BULKY: a deleted record. ERASED: `project` is the one to purge, or nil */
     int64_t value;      /* BULKY: the bytes deleted from that collection. ERASED: the wall time */
     uint64_t sequence;  /* distinguishes several markers of one record */
 };
@@ -28,6 +28,13 @@ struct evd_garbage {
  * the store had markers. No commit has it.
  */
 enum { EVD_GARBAGE_MINOR = 0 };
+
+/*
+ * A flag in the `sequence` of an erasure inside a project, such as an invitation's address. These are frequent, so
+ * their purge leaves the checkpoint, the index and the project's other collections. RocksDB's sequence numbers have 56
+ * bits.
+ */
+#define EVD_GARBAGE_ONE_COLLECTION (UINT64_C(1) << 63)
 
 /** Adds the marker for this write to the batch, if it is an erasure. Returns whether it is. */
 bool evd_garbage_stage_erasure(const struct evd_embedded *store, const struct evd_write *write, uint64_t sequence,

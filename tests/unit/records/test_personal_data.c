@@ -1,24 +1,35 @@
-/* Erasure clears one record, so no other declaration may hold a user's name or address. */
+/* Erasure purges the records outside projects, so a name or address inside one needs a purge of its own. */
 #include "../../support/test.h"
 
 #include "evidenced/base/array.h"
 #include "evidenced/records/dictionary.h"
 
+#include <bson/bson.h>
 #include <regex.h>
 
 #define USER                                                                                                           \
     "(author|reviewer|investigator|caller|owner|assignee|recipient|reconciler|adjudicator|person|user|member|actor)"
 
-/* An invitee is no user yet. Her address goes when the invitation is used, is revoked or expires. */
-static bool is_of_invitee(const struct evd_type *type, const struct evd_field *field) {
-    return type == &evd_type_invitation && strcmp(field->key, "address") == 0;
+static bool is_purged_when_cleared(const struct evd_type *type, const struct evd_field *field) {
+    const struct evd_catalogue *catalogue = evd_catalogue_stored();
+    bson_t *before = BCON_NEW(field->key, "Ada"), after = BSON_INITIALIZER;
+    struct evd_write write = {.kind = EVD_REPLACE,
+                              .key.project = {{1}},
+                              .before = {.bson = bson_get_data(before), .size_bytes = before->len},
+                              .after = {.bson = bson_get_data(&after), .size_bytes = after.len}};
+    while (write.key.in < catalogue->collection_count && evd_type_of_collection(write.key.in) != type)
+        write.key.in++;
+    evd_uuid project = evd_uuid_nil();
+    const bool is_purged = catalogue->erases(&write, &project) && evd_uuid_equal(project, write.key.project);
+    bson_destroy(before);
+    return is_purged;
 }
 
 /* The key of the first text field, at any depth, that matches the pattern (or, with `matching` false, does not). */
 static const char *search(const struct evd_type *type, const regex_t *pattern,
                           bool matching) { // NOLINT(misc-no-recursion)
     for (const struct evd_field *field = type->fields; field < type->fields + type->field_count; field++) {
-        if (is_of_invitee(type, field)) continue;
+        if (is_purged_when_cleared(type, field)) continue;
         bool is_text = field->kind == EVD_KIND_STRING || field->kind == EVD_KIND_STRINGS;
         if (is_text && (regexec(pattern, field->key, 0, NULL, 0) == 0) == matching) return field->key;
         const char *found = field->of == NULL ? NULL : search(field->of, pattern, matching);
