@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { External, idle } from './support/adoption.js';
-import { pooled, redefine } from './support/analyses.js';
+import { pooled, redefine, restate } from './support/analyses.js';
 import { fileOf } from './support/bulk.js';
 import { Caller, type Schemas } from './support/caller.js';
 import { parseRecords } from './support/csv.js';
@@ -322,6 +322,41 @@ test('the paper speaks of animals, and gives a label that ends in a colon no sec
   assert.match(text, /The number of animals is missing\./);
   assert.match(text, /\*\*Detail 1:\*\* /);
   assert.deepEqual(text.match(/.{0,40}(participant|::).{0,20}/gi), null);
+});
+
+/** The sentences of a response or file that have the word. A name such as `noParticipants` is no sentence. */
+const sentencesWith = (word: string, text: string) =>
+  text.match(new RegExp(`[^".,]*(?: ${word}|\\b${word}s? )[^".,]*`, 'gi')) ?? [];
+
+test('findings, reasons, left-out.csv and changes call the subjects what the protocol says', async () => {
+  const [control, treated] = pair(paper('Vik', 2), 40) as [Row, Row];
+  const single = pair(paper('Moe', 3), 30).map((row) => ({ ...row, NumberOfAnimals: 1 }));
+  const twice = ['first', 'second'].flatMap((OutcomeId, at) => pair({ ...paper('Aas', 4), OutcomeId }, 50 + at));
+  const rows = [...pair(LUND, 40), { ...control, NumberOfAnimals: '' }, treated, ...single, ...twice];
+  const { review, results } = await importFile(daemon, syrfFile(rows));
+  const { id } = (await results())[0]!.analysis;
+  const version = await body(review.admin.post(`${review.path}/versions`, { name: 'First' }));
+  await redefine(review, id, { rowCorrelation: '0.3', subgroupsWithin: 'participants' });
+  const leftOut = `/forms/${review.form}/exports/left-out.csv`;
+  const read = async (path: string) => (await review.admin.get(review.path + path)).text;
+  const paths = [
+    '/checks',
+    `/analyses/${id}/result`,
+    '/results-not-pooled',
+    leftOut,
+    `/versions/${version.id}/changes`,
+  ];
+  for (const path of paths) {
+    assert.deepEqual(sentencesWith('participant', await read(path)), [], path);
+    assert.notDeepEqual(sentencesWith('animal', await read(path)), [], path);
+  }
+  assert.match(await read(leftOut), /,noParticipants,The number of animals is missing\./);
+
+  await restate(review, { subjects: 'people' });
+  for (const path of ['/checks', leftOut]) {
+    assert.match(await read(path), /The number of participants is missing/, path);
+    assert.deepEqual(sentencesWith('animal', await read(path)), [], path);
+  }
 });
 
 for (const [code, sentence] of [

@@ -7,6 +7,9 @@ const HINTS = 'include/evidenced/synthesis/domain/results/hints.def';
 const UNPOOLED = 'src/synthesis/domain/analysis/reasons.def';
 const OMISSIONS = 'include/evidenced/synthesis/domain/results/omissions.def';
 
+/** The daemon fills in the review's word for who was studied. */
+const ofPeople = (text: string): string => text.replace(/\{subject(s?)\}/g, 'participant$1');
+
 function commentedRowsOf(path: string): Row[] {
   const rows = rowsOf(path);
   const bare = rows.filter(({ comment }) => !comment).map(({ values }) => values[0]!);
@@ -27,7 +30,7 @@ function hints(): string {
   const rows = commentedRowsOf(HINTS).map(({ values: [, cause, advice], comment }) => [
     `\`${cause}\``,
     comment,
-    advice!,
+    ofPeople(advice!),
   ]);
   return table(['Cause', 'Noticed when', 'The hint says'], rows);
 }
@@ -36,13 +39,13 @@ function unpooled(): string {
   const rows = rowsOf(UNPOOLED).map(({ values: [, reason, isFinding, sentence], comment }) => [
     code(reason!),
     isFinding === 'true' ? 'Yes' : 'No',
-    `${sentence!.replace(/:$/, ': …')} ${comment}`.trim(),
+    `${ofPeople(sentence!).replace(/:$/, ': …')} ${comment}`.trim(),
   ]);
   return table(['Reason', 'Listed by the checks', 'The study'], rows);
 }
 
 function omissions(): string {
-  const rows = rowsOf(OMISSIONS).map(({ values: [, reason, sentence] }) => [code(reason!), sentence!]);
+  const rows = rowsOf(OMISSIONS).map(({ values: [, reason, sentence] }) => [code(reason!), ofPeople(sentence!)]);
   return table(['Reason', 'Cause'], rows);
 }
 

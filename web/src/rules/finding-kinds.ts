@@ -133,7 +133,7 @@ const LEFT_OUT: Kind['causes'] = {
   linked: notCounted,
   mainReportNotIncluded: { label: 'The main report is not included', fix: onStudy('Change the main report') },
   noJudgement: { label: 'A risk-of-bias judgement is missing', fix: inComparison('Add the judgement') },
-  mayOverlap: { label: 'Subgroups may share participants', fix: defineAnalysis },
+  mayOverlap: { label: 'Subgroups may overlap', fix: defineAnalysis },
   unknownRole: unpaired,
   noControl: unpaired,
   severalControls: unpaired,

@@ -204,8 +204,9 @@ static void compare_analyses(struct evd_change_text *wording, struct evd_analysi
     /* An intervention that was only renamed has no lines. */
     const bool has_other_arms = (wording->settings & 1U << COMPARISON) != 0;
     (void)evd_change_text_compare(
-        wording, evd_setting_lines(&before, has_other_arms ? ends.before->sorting : NULL, ends.names, arena),
-        evd_setting_lines(&after, has_other_arms ? ends.after->sorting : NULL, ends.names, arena));
+        wording,
+        evd_setting_lines(&before, has_other_arms ? ends.before->sorting : NULL, ends.names, ends.scope, arena),
+        evd_setting_lines(&after, has_other_arms ? ends.after->sorting : NULL, ends.names, ends.scope, arena));
 }
 
 static struct evd_protocol_change redefinition(const struct evd_analysis *was, const struct evd_analysis *is,

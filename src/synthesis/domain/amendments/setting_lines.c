@@ -57,8 +57,11 @@ static void add_subject(struct evd_lines *out, const struct evd_analysis_definit
 }
 
 static struct evd_text grouping_of(const struct evd_analysis_definition *definition,
-                                   const struct evd_question_names *names, struct evd_arena *arena) {
+                                   const struct evd_question_names *names, struct evd_review_scope scope,
+                                   struct evd_arena *arena) {
     struct evd_text by = evd_name_text(&evd_names_subgroup_kind, definition->subgroups_within);
+    if (definition->subgroups_within.value == EVD_WITHIN_PARTICIPANTS)
+        by = evd_text_from(evd_review_message(scope, "{subjects}", arena));
     if (definition->subgroups_by_bias) by = EVD_TEXT("risk of bias");
     if (definition->subgroup_question.size_bytes > 0)
         by = evd_question_name(names, definition, definition->subgroup_question, arena);
@@ -66,7 +69,7 @@ static struct evd_text grouping_of(const struct evd_analysis_definition *definit
 }
 
 static void add_moderators(struct evd_lines *out, const struct evd_analysis_definition *definition,
-                           const struct evd_question_names *names) {
+                           const struct evd_question_names *names, struct evd_review_scope scope) {
     struct evd_arena *arena = out->text.arena;
     const struct evd_texts subgroups = new_texts(definition->subgroups.count, arena),
                            moderators = new_texts(definition->moderators.count, arena);
@@ -81,7 +84,7 @@ static void add_moderators(struct evd_lines *out, const struct evd_analysis_defi
         if (evd_texts_contain(definition->log_moderators, definition->moderators.items[i]))
             moderators.items[i] = evd_text_print(arena, "ln(" EVD_TEXT_FMT ")", EVD_TEXT_ARG(moderators.items[i]));
     }
-    evd_lines_add(out, "Subgroups: ", grouping_of(definition, names, arena));
+    evd_lines_add(out, "Subgroups: ", grouping_of(definition, names, scope, arena));
     add_list(out, "Listed subgroups: ", subgroups);
     if (definition->only_listed_subgroups) add_line(out, "Other subgroups: ", "left out");
     add_list(out, "Meta-regression on: ", moderators);
@@ -120,7 +123,8 @@ static const char *row_unit(const struct evd_analysis_definition *definition) {
     return definition->experiments_apart ? "one for each experiment" : "one for each study";
 }
 
-static void add_model(struct evd_lines *out, const struct evd_analysis_definition *definition) {
+static void add_model(struct evd_lines *out, const struct evd_analysis_definition *definition,
+                      struct evd_review_scope scope) {
     static const char *const tests[EVD_END_OF_asymmetry_test] = {[EVD_NONE_OF_asymmetry_test] = "",
                                                                  [EVD_ASYMMETRY_EGGER] = "Egger's",
                                                                  [EVD_ASYMMETRY_PETERS] = "Peters'",
@@ -128,7 +132,8 @@ static void add_model(struct evd_lines *out, const struct evd_analysis_definitio
     const struct evd_meta_measure_info *measure = evd_analysis_measure(definition);
     const int test = definition->asymmetry_test.value;
     add_line(out, "Model: ", model_name(definition));
-    evd_lines_add(out, "Correlation of results that share participants: ", definition->row_correlation);
+    evd_lines_add(out, evd_review_message(scope, "Correlation of results that share {subjects}: ", out->text.arena),
+                  definition->row_correlation);
     if (definition->prediction.value == EVD_PREDICTION_T)
         add_line(out, "Prediction interval: ", "by t, from five studies");
     add_line(out, "Test of asymmetry: ",
@@ -162,12 +167,12 @@ static void add_restriction(struct evd_lines *out, const struct evd_analysis_def
 
 struct evd_texts evd_setting_lines(const struct evd_analysis_definition *definition,
                                    const struct evd_arm_sorting *sorting, const struct evd_question_names *names,
-                                   struct evd_arena *arena) {
+                                   struct evd_review_scope scope, struct evd_arena *arena) {
     struct evd_lines out = evd_lines_new(arena);
     add_subject(&out, definition, sorting);
-    add_moderators(&out, definition, names);
+    add_moderators(&out, definition, names, scope);
     add_measure(&out, definition);
-    add_model(&out, definition);
+    add_model(&out, definition, scope);
     add_line(&out, "Studies at high risk of bias: ", definition->without_high_risk ? "left out" : "included");
     if (definition->critical_risk.value == EVD_CRITICAL_INCLUDED)
         add_line(&out, "Results at critical risk of bias: ", "included");

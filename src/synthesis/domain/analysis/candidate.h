@@ -36,12 +36,12 @@ struct evd_obstacle {
 void evd_obstacle_add_name(struct evd_obstacle *obstacle, struct evd_term name, struct evd_arena *arena);
 
 /** The obstacle for final answers that are missing, outdated or queried. */
-struct evd_obstacle evd_obstacle_of_gold(enum evd_omission_reason reason);
+struct evd_obstacle evd_obstacle_of_gold(const struct evd_analysis_rules *rules, enum evd_omission_reason reason);
 
 bool evd_obstacle_is_finding(struct evd_obstacle obstacle);
 
 /** The sentence that explains an obstacle, with its details. There must be an obstacle. */
-struct evd_text evd_obstacle_sentence(struct evd_obstacle obstacle, struct evd_arena *arena);
+struct evd_text evd_obstacle_sentence(struct evd_obstacle obstacle, const struct evd_analysis_rules *rules);
 
 enum evd_side { EVD_SIDE_INTERVENTION, EVD_SIDE_COMPARATOR, EVD_SIDE_NEITHER, EVD_SIDE_UNSORTED };
 
@@ -146,7 +146,7 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
 
 /** A time that waits to be sorted may be better than the one that was pooled. */
 void evd_candidates_note_unsorted_times(struct evd_candidates candidates, struct evd_analysis_study *study,
-                                        struct evd_arena *arena);
+                                        const struct evd_analysis_rules *rules);
 
 /** NULL if the study has none. */
 const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analysis_definition *definition,
@@ -190,11 +190,12 @@ double evd_candidate_size(const struct evd_candidate *candidate);
 int evd_candidate_change_sign(const struct evd_candidate *candidate);
 
 /** Gives the study a reason instead of rows. */
-void evd_analysis_study_omit(struct evd_analysis_study *study, struct evd_obstacle obstacle, struct evd_arena *arena);
+void evd_analysis_study_omit(struct evd_analysis_study *study, struct evd_obstacle obstacle,
+                             const struct evd_analysis_rules *rules);
 
 /** These add to the explanation of a study that has rows. */
 void evd_analysis_study_explain(struct evd_analysis_study *study, struct evd_obstacle obstacle,
-                                struct evd_arena *arena);
+                                const struct evd_analysis_rules *rules);
 void evd_analysis_study_note(struct evd_analysis_study *study, struct evd_text sentence, struct evd_arena *arena);
 
 /**

@@ -19,8 +19,9 @@ static struct evd_obstacle plain(enum evd_unpooled reason) {
     return (struct evd_obstacle){.reason = reason};
 }
 
-static struct evd_obstacle unusable(enum evd_omission_reason reason) {
-    return obstacle(EVD_UNPOOLED_UNUSABLE, "omitted", reason, evd_text_from(evd_omission_sentence(reason)));
+static struct evd_obstacle unusable(enum evd_omission_reason reason, const struct evd_analysis_rules *rules) {
+    return obstacle(EVD_UNPOOLED_UNUSABLE, "omitted", reason,
+                    evd_text_from(evd_omission_sentence(reason, rules->scope, rules->arena)));
 }
 
 static struct evd_obstacle naming(enum evd_unpooled reason, struct evd_term name, struct evd_arena *arena) {
@@ -68,7 +69,7 @@ static bool compares_arms(const struct evd_candidate *candidate) {
 static struct evd_obstacle check_kind(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_study_result *result = candidate->first;
     const bool suits = evd_study_result_suits(result, rules);
-    if (result->reason == EVD_OMITTED_NO_ESTIMATE_TYPE) return unusable(result->reason);
+    if (result->reason == EVD_OMITTED_NO_ESTIMATE_TYPE) return unusable(result->reason, rules);
     candidate->measure = suits && evd_study_result_design_allows(result, rules->definition->measure.value)
                              ? rules->measure
                              : evd_conversion_source(result, rules);
@@ -95,19 +96,18 @@ static struct evd_obstacle check_score(struct evd_candidate *candidate, const st
 static struct evd_obstacle check_members(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     struct evd_obstacle lack = plain(EVD_UNPOOLED_ONE_SIDE);
     bool has_side[2] = {false};
-    (void)rules;
     for (struct evd_candidate_member **link = &candidate->members; *link != NULL;) {
         const struct evd_study_result *result = (*link)->result;
         if ((*link)->reason != EVD_NOT_OMITTED) {
             const struct evd_text refusal = (*link)->refusal;
             lack = refusal.size_bytes > 0 ? (struct evd_obstacle){.reason = EVD_UNPOOLED_UNUSABLE, .detail = refusal}
-                                          : unusable(result->reason);
+                                          : unusable(result->reason, rules);
             *link = (*link)->next;
             continue;
         }
         for (const struct evd_candidate_member *other = (*link)->next; other != NULL; other = other->next)
             if (other->result->arm == result->arm && other->reason == EVD_NOT_OMITTED)
-                return unusable(EVD_OMITTED_REPEATED);
+                return unusable(EVD_OMITTED_REPEATED, rules);
         if (result->type != EVD_RESULT_ESTIMATE && isnan(result->design_effect)) return plain(EVD_UNPOOLED_CLUSTER);
         has_side[(*link)->side] = true;
         link = &(*link)->next;
@@ -328,8 +328,9 @@ static struct evd_obstacle align_direction(struct evd_candidate *candidate, cons
 static struct evd_obstacle check_effect(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_meta_row row = {.data = candidate->data};
     if (evd_meta_row_effect(&row, rules->measure->id).estimability != EVD_META_UNUSABLE) return plain(EVD_POOLED);
-    return obstacle(EVD_UNPOOLED_UNUSABLE, "noError", 0,
-                    EVD_TEXT("Its numbers give no standard error, as with SDs of 0 or too few participants."));
+    return obstacle(
+        EVD_UNPOOLED_UNUSABLE, "noError", 0,
+        evd_analysis_words(rules, "Its numbers give no standard error, as with SDs of 0 or too few {subjects}."));
 }
 
 void evd_candidate_derive(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {

@@ -187,7 +187,8 @@ static void add_options(struct evd_analysis_study *study, struct evd_candidates 
 }
 
 /* Selects those without a rival, and lists the others as options. The choice must settle all of these. */
-static struct evd_obstacle settle(struct evd_candidates eligible, struct evd_candidates *options) {
+static struct evd_obstacle settle(struct evd_candidates eligible, const struct evd_analysis_rules *rules,
+                                  struct evd_candidates *options) {
     struct evd_obstacle obstacle = {.reason = EVD_POOLED};
     for (size_t i = 0; i < eligible.count; i++) {
         struct evd_candidate *each = eligible.items[i];
@@ -200,9 +201,10 @@ static struct evd_obstacle settle(struct evd_candidates eligible, struct evd_can
             /* Only a person can tell that two subgroups share nobody. */
             if (each->is_selected && rival->is_selected &&
                 !evd_names_are_disjoint(each->first->subgroup, rival->first->subgroup))
-                obstacle = (struct evd_obstacle){
-                    .subjects = evd_checklist_fact(EVD_TEXT("nestedChoice")),
-                    .detail = EVD_TEXT("One of the chosen results includes the participants of another.")};
+                obstacle =
+                    (struct evd_obstacle){.subjects = evd_checklist_fact(EVD_TEXT("nestedChoice")),
+                                          .detail = evd_analysis_words(
+                                              rules, "One of the chosen results includes the {subjects} of another.")};
         }
         if (has_rival) options->items[options->count++] = each;
         each->is_selected |= !has_rival;
@@ -330,23 +332,24 @@ static void note_selected(const struct evd_candidate *candidate, struct evd_cand
                                 "Pooled without these arms, which have no usable result or no link to its control:",
                                 candidate->missing_arms, arena);
     if (!candidate->is_unknown_change || rules->better == 0) return;
-    evd_analysis_study_explain(study, unknown_change(candidate, arena), arena);
+    evd_analysis_study_explain(study, unknown_change(candidate, arena), rules);
     study->is_finding = true;
 }
 
-static void note_unused(struct evd_candidate *candidate, struct evd_analysis_study *study, struct evd_arena *arena) {
+static void note_unused(struct evd_candidate *candidate, struct evd_analysis_study *study,
+                        const struct evd_analysis_rules *rules) {
     bool was_finding = study->is_finding;
-    evd_analysis_study_warn(study, "unusedResult", candidate->first->key, "Not used:", candidate->label, arena);
-    if (candidate->obstacle.reason != EVD_POOLED) evd_analysis_study_explain(study, candidate->obstacle, arena);
+    evd_analysis_study_warn(study, "unusedResult", candidate->first->key, "Not used:", candidate->label, rules->arena);
+    if (candidate->obstacle.reason != EVD_POOLED) evd_analysis_study_explain(study, candidate->obstacle, rules);
     candidate->is_unused = candidate->obstacle.reason != EVD_UNPOOLED_OUTSIDE_WINDOW;
     if (!candidate->is_unused) study->is_finding = was_finding;
 }
 
 void evd_candidates_note_unsorted_times(struct evd_candidates candidates, struct evd_analysis_study *study,
-                                        struct evd_arena *arena) {
+                                        const struct evd_analysis_rules *rules) {
     for (size_t i = 0; i < candidates.count; i++) {
         if (candidates.items[i]->obstacle.reason != EVD_UNPOOLED_UNSORTED_TIME) continue;
-        evd_analysis_study_explain(study, candidates.items[i]->obstacle, arena);
+        evd_analysis_study_explain(study, candidates.items[i]->obstacle, rules);
         study->is_finding = true;
     }
 }
@@ -384,7 +387,7 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
         eligible.items[i]->is_selected |= evd_candidate_is_chosen(eligible.items[i], choice, rules->arena);
     for (size_t i = 0; i < eligible.count; i++)
         select_everybody(eligible.items[i], eligible);
-    const struct evd_obstacle unsettled = settle(eligible, &options);
+    const struct evd_obstacle unsettled = settle(eligible, rules, &options);
     add_options(study, options, rules->arena);
     if (unsettled.reason != EVD_POOLED) return unsettled;
     for (size_t i = 0; rules->asks_change && i < eligible.count; i++)
@@ -398,9 +401,9 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
                  each->obstacle.reason != EVD_UNPOOLED_SUPERSEDED &&
                  each->obstacle.reason != EVD_UNPOOLED_CRITICAL_RISK &&
                  !is_covered(each, candidates, options.count > 0 && each->obstacle.reason == EVD_POOLED))
-            note_unused(each, study, rules->arena);
+            note_unused(each, study, rules);
     }
     if (has_deferred) note_deferred(candidates, choice != NULL, study, rules->arena);
-    evd_candidates_note_unsorted_times(candidates, study, rules->arena);
+    evd_candidates_note_unsorted_times(candidates, study, rules);
     return (struct evd_obstacle){0};
 }

@@ -30,9 +30,9 @@ void evd_obstacle_add_name(struct evd_obstacle *obstacle, struct evd_term name, 
     obstacle->detail = evd_names_join(obstacle->detail, "; ", name.name, arena);
 }
 
-struct evd_obstacle evd_obstacle_of_gold(enum evd_omission_reason reason) {
+struct evd_obstacle evd_obstacle_of_gold(const struct evd_analysis_rules *rules, enum evd_omission_reason reason) {
     return (struct evd_obstacle){.reason = EVD_UNPOOLED_NO_GOLD,
-                                 .detail = evd_text_from(evd_omission_sentence(reason))};
+                                 .detail = evd_text_from(evd_omission_sentence(reason, rules->scope, rules->arena))};
 }
 
 struct evd_obstacle evd_obstacle_of_eligibility(const struct evd_analysis_rules *rules,
@@ -55,10 +55,11 @@ bool evd_obstacle_is_finding(struct evd_obstacle obstacle) {
     return reasons[obstacle.reason].is_finding;
 }
 
-struct evd_text evd_obstacle_sentence(struct evd_obstacle obstacle, struct evd_arena *arena) {
+struct evd_text evd_obstacle_sentence(struct evd_obstacle obstacle, const struct evd_analysis_rules *rules) {
+    struct evd_arena *arena = rules->arena;
     assert(obstacle.reason != EVD_POOLED);
     struct evd_text text =
-        evd_names_join(evd_text_from(reasons[obstacle.reason].sentence), " ", obstacle.detail, arena);
+        evd_names_join(evd_analysis_words(rules, reasons[obstacle.reason].sentence), " ", obstacle.detail, arena);
     assert(text.size_bytes > 0);
     return text.bytes[text.size_bytes - 1] == '.' ? text : evd_names_join(text, "", EVD_TEXT("."), arena);
 }
@@ -87,8 +88,9 @@ static void add_cause(struct evd_analysis_study *study, const char *cause) {
 }
 
 void evd_analysis_study_explain(struct evd_analysis_study *study, struct evd_obstacle obstacle,
-                                struct evd_arena *arena) {
-    append(study, evd_obstacle_sentence(obstacle, arena), arena);
+                                const struct evd_analysis_rules *rules) {
+    struct evd_arena *arena = rules->arena;
+    append(study, evd_obstacle_sentence(obstacle, rules), arena);
     add_likeness(study, "obstacle", obstacle.reason, values_of(obstacle, study->id));
     add_cause(study, reasons[obstacle.reason].code);
     for (size_t i = 0; i < obstacle.name_count && study->obstacles.count < MOST_NAMES; i++) {
@@ -105,11 +107,12 @@ void evd_analysis_study_explain(struct evd_analysis_study *study, struct evd_obs
     }
 }
 
-void evd_analysis_study_omit(struct evd_analysis_study *study, struct evd_obstacle obstacle, struct evd_arena *arena) {
+void evd_analysis_study_omit(struct evd_analysis_study *study, struct evd_obstacle obstacle,
+                             const struct evd_analysis_rules *rules) {
     study->explanation = (struct evd_text){0};
     study->cause = NULL;
     study->subjects = study->likeness = evd_uuid_nil();
-    evd_analysis_study_explain(study, obstacle, arena);
+    evd_analysis_study_explain(study, obstacle, rules);
     study->reason = evd_text_from(reasons[obstacle.reason].code);
     study->is_finding = reasons[obstacle.reason].is_finding;
 }

@@ -38,9 +38,10 @@ static struct evd_result_verdict verdict(enum evd_result_fit fit, const char *re
         .fit = fit, .reason = evd_text_from(reason), .explanation = evd_text_from(explanation)};
 }
 
-static struct evd_result_verdict verdict_of_obstacle(struct evd_obstacle obstacle, struct evd_arena *arena) {
+static struct evd_result_verdict verdict_of_obstacle(struct evd_obstacle obstacle,
+                                                     const struct evd_analysis_rules *rules) {
     struct evd_analysis_study worded = {0};
-    evd_analysis_study_omit(&worded, obstacle, arena);
+    evd_analysis_study_omit(&worded, obstacle, rules);
     return (struct evd_result_verdict){
         .fit = EVD_FIT_OTHER, .reason = worded.reason, .explanation = worded.explanation};
 }
@@ -61,7 +62,7 @@ static bool has_other_arm(const struct evd_analysis_rules *rules, const struct e
 static struct evd_result_verdict verdict_without_pair(const struct evd_placements *placed,
                                                       struct evd_result_verdict other_arms) {
     if (has_other_arm(placed->rules, placed->study)) return other_arms;
-    return verdict_of_obstacle((struct evd_obstacle){.reason = EVD_UNPOOLED_ONE_SIDE}, placed->rules->arena);
+    return verdict_of_obstacle((struct evd_obstacle){.reason = EVD_UNPOOLED_ONE_SIDE}, placed->rules);
 }
 
 /* By result. NULL for one that is in no candidate. */
@@ -73,19 +74,6 @@ static const struct evd_candidate **candidates_by_result(const struct evd_analys
         for (const struct evd_candidate_member *each = found.items[i]->members; each != NULL; each = each->next)
             of[each->result - study->results] = found.items[i];
     return of;
-}
-
-/* The manuscript prints it, so a review of animals has no participants. */
-static const char *omission_sentence(const struct evd_analysis_rules *rules, enum evd_omission_reason reason) {
-    static const char *const of_animals[] = {[EVD_OMITTED_NO_PARTICIPANTS] = "The number of animals is missing.",
-                                             [EVD_OMITTED_TOO_FEW_PARTICIPANTS] = "There must be at least one animal.",
-                                             [EVD_OMITTED_INTERVAL_OF_ONE] =
-                                                 "A confidence interval gives no standard deviation for one animal.",
-                                             [EVD_OMITTED_FRACTIONAL_SIZE] = "Events need a whole number of animals.",
-                                             [EVD_OMITTED_TOO_MANY_EVENTS] = "There are more events than animals."};
-    const bool has_own = rules->scope.subjects == EVD_SUBJECTS_ANIMALS && (size_t)reason < EVD_COUNT_OF(of_animals) &&
-                         of_animals[reason] != NULL;
-    return has_own ? of_animals[reason] : evd_omission_sentence(reason);
 }
 
 static struct evd_result_verdict verdict_of(const struct evd_placements *placed, const struct evd_analysis_study *view,
@@ -111,15 +99,14 @@ static struct evd_result_verdict verdict_of(const struct evd_placements *placed,
             EVD_FIT_OTHER_MEASURE, "otherMeasure",
             evd_text_print(rules->arena, "Does not give the %s that is pooled.", rules->measure->name).bytes);
     if (result->reason != EVD_NOT_OMITTED)
-        return verdict(EVD_FIT_OTHER, "unusable", omission_sentence(rules, result->reason));
+        return verdict(EVD_FIT_OTHER, "unusable", evd_omission_sentence(result->reason, rules->scope, rules->arena));
     if (candidate != NULL && candidate->obstacle.reason != EVD_POOLED)
-        return verdict_of_obstacle(candidate->obstacle, rules->arena);
+        return verdict_of_obstacle(candidate->obstacle, rules);
     if (evd_text_equal(view->reason, EVD_TEXT("otherComparison"))) return verdict_without_pair(placed, other_arms);
     if (view->reason.size_bytes > 0)
         return (struct evd_result_verdict){
             .fit = EVD_FIT_OTHER, .reason = view->reason, .explanation = view->explanation};
-    if (eligibility != EVD_ELIGIBLE)
-        return verdict_of_obstacle(evd_obstacle_of_eligibility(rules, eligibility), rules->arena);
+    if (eligibility != EVD_ELIGIBLE) return verdict_of_obstacle(evd_obstacle_of_eligibility(rules, eligibility), rules);
     return candidate == NULL ? verdict_without_pair(placed, other_arms)
                              : verdict(EVD_FIT_OTHER, "notChosen", "Another result of this study is pooled instead.");
 }

@@ -44,7 +44,7 @@ static struct evd_candidates candidates_of(const struct run *run, const struct e
     if (exclusion != NULL && !is_ineligible(run, study))
         return (struct evd_candidates){.obstacle = {.reason = EVD_UNPOOLED_EXCLUDED, .detail = exclusion->reason}};
     if (study->reason != EVD_NOT_OMITTED)
-        return (struct evd_candidates){.obstacle = evd_obstacle_of_gold(study->reason)};
+        return (struct evd_candidates){.obstacle = evd_obstacle_of_gold(&run->rules, study->reason)};
     struct evd_candidates found = evd_candidates_find(&run->rules, study, NULL);
     if (found.count == 0 || !run->rules.definition->without_high_risk) return found;
     if (risk.judgements == NULL)
@@ -101,7 +101,7 @@ static void list_unused(struct run *run, evd_uuid study, struct evd_candidates s
         const struct evd_candidate *each = selected.unused[i];
         struct evd_unused_result unused = {
             .study = study, .effect = each->first->effect, .time = each->first->time.name, .label = each->label};
-        if (each->obstacle.reason != EVD_POOLED) unused.why = evd_obstacle_sentence(each->obstacle, run->rules.arena);
+        if (each->obstacle.reason != EVD_POOLED) unused.why = evd_obstacle_sentence(each->obstacle, &run->rules);
         *run->unused_end = evd_arena_copy(run->rules.arena, &unused, sizeof unused);
         run->unused_end = &(*run->unused_end)->next;
     }
@@ -229,7 +229,7 @@ static void drop_rows(struct run *run) {
     for (size_t i = 0; i < view->studies.count; i++)
         if (view->studies.items[i].reason.size_bytes == 0)
             evd_analysis_study_omit(&view->studies.items[i], (struct evd_obstacle){.reason = EVD_UNPOOLED_TOO_MANY},
-                                    run->rules.arena);
+                                    &run->rules);
 }
 
 static bool mixes_directions(const struct run *run) {

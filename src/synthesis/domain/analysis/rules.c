@@ -15,9 +15,7 @@
 #include <string.h>
 
 struct evd_text evd_analysis_words(const struct evd_analysis_rules *rules, const char *sentence) {
-    struct evd_review_scope scope = rules->scope;
-    if (scope.subjects == 0) scope.subjects = EVD_SUBJECTS_PEOPLE;
-    return evd_text_from(evd_review_sentence(scope, sentence, rules->arena));
+    return evd_text_from(evd_review_message(rules->scope, sentence, rules->arena));
 }
 
 /* Outcomes and scales. */

@@ -76,7 +76,7 @@ static inline bool evd_moderator_takes_logarithm(const struct evd_analysis_defin
     return question->is_numeric && evd_texts_contain(definition->log_moderators, question->id);
 }
 
-/** As evd_review_sentence. Unstated subjects are participants, because an accepted finding is tied to its words. */
+/** evd_review_message, in the rules' scope and arena. */
 struct evd_text evd_analysis_words(const struct evd_analysis_rules *rules, const char *sentence);
 
 bool evd_analysis_has_outcome(const struct evd_analysis_rules *rules, evd_uuid study, struct evd_term outcome);

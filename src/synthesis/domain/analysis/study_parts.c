@@ -109,7 +109,7 @@ static void note_missed(const struct division *division) {
         const struct evd_study_part *part = &division->missed[i];
         evd_analysis_study_warn(division->view, "notInSubgroup", part->subgroup.term.key, "Not in the subgroup",
                                 part->subgroup.term.name, arena);
-        evd_analysis_study_explain(division->view, part->selected.obstacle, arena);
+        evd_analysis_study_explain(division->view, part->selected.obstacle, division->rules);
     }
 }
 
@@ -147,7 +147,7 @@ static struct evd_obstacle divide(struct division *division, struct evd_candidat
     if (division->parts.count == 0) return obstacle_of(division, whole);
     note_missed(division);
     if (rules->definition->subgroups_within.value == EVD_WITHIN_TIME)
-        evd_candidates_note_unsorted_times(whole, division->view, rules->arena);
+        evd_candidates_note_unsorted_times(whole, division->view, rules);
     evd_study_parts_separate(&division->parts, everybody, rules, division->view);
     if (division->parts.overlap == EVD_OVERLAP_CONTROL &&
         rules->definition->shared_control.value == EVD_SHARED_CONTROL_COMBINED)
@@ -189,7 +189,7 @@ struct evd_study_parts evd_study_parts_of(const struct evd_analysis_rules *rules
     }
     if (obstacle.reason == EVD_POOLED) obstacle = evd_study_parts_check_signs(&division.parts, rules, view);
     if (obstacle.reason != EVD_POOLED) {
-        evd_analysis_study_omit(view, obstacle, rules->arena);
+        evd_analysis_study_omit(view, obstacle, rules);
         return (struct evd_study_parts){0};
     }
     assert(division.parts.count > 0);

@@ -155,7 +155,7 @@ static void note_result(const struct evd_form_checks *results, const struct evd_
 
 static void note_unjudged(const struct evd_form_checks *results, const struct evd_result_study *study,
                           enum evd_omission_reason reason) {
-    const char *sentence = evd_omission_sentence(reason);
+    const char *sentence = evd_omission_sentence(reason, results->checks->scope, results->checks->scratch);
     const struct evd_text detail = evd_text_print(
         results->checks->scratch, "%s This concerns the appraisal in “" EVD_TEXT_FMT "”, not the extracted numbers.",
         sentence, EVD_TEXT_ARG(results->form->name));
@@ -212,14 +212,16 @@ static void note_omission(const struct evd_form_checks *results, const struct ev
     /* An analysis says what is compared, and has its own finding for what it lacks. */
     if (is_unclear && (came_with_analyses(study) || is_analysed(results, &omission->subject))) return;
     note_result(results, study, lacks_gold ? EVD_CHECKLIST_NO_GOLD : EVD_CHECKLIST_LEFT_OUT, &omission->subject,
-                evd_omission_code(reason), evd_omission_sentence(reason));
+                evd_omission_code(reason),
+                evd_omission_sentence(reason, results->checks->scope, results->checks->scratch));
 }
 
 static void check_overlap(const struct evd_form_checks *results, const struct evd_result_study *study,
                           const struct evd_effect *effect) {
     if (!effect->may_overlap || is_analysed(results, &effect->treatment->subject)) return;
+    const char *sentence = "It may share {subjects} with another subgroup. Create an analysis, and choose there.";
     note_result(results, study, EVD_CHECKLIST_LEFT_OUT, &effect->treatment->subject, "mayOverlap",
-                "It may share participants with another subgroup. Create an analysis, and choose there.");
+                evd_review_message(results->checks->scope, sentence, results->checks->scratch));
 }
 
 struct checked_effect {
@@ -343,8 +345,10 @@ const struct evd_checked_study *evd_checked_study_of(const struct evd_form_check
                                                      const struct evd_result_study *study, struct evd_arena *arena) {
     struct evd_checked_study *checked = EVD_NEW(arena, struct evd_checked_study);
     /* Without a viewer or names, so that the result is the same for everybody. */
-    struct evd_checks own = {
-        .checklist = results->checks->checklist, .arena = arena, .scratch = results->checks->scratch};
+    struct evd_checks own = {.checklist = results->checks->checklist,
+                             .arena = arena,
+                             .scratch = results->checks->scratch,
+                             .scope = results->checks->scope};
     const struct evd_form_checks alone = {.checks = &own, .form = results->form, .analysed = results->analysed};
     *checked =
         (struct evd_checked_study){.id = study->labelled->id,

@@ -179,7 +179,8 @@ static void add_proportion(const struct addition *to, const struct evd_effect *e
                           results = results_of(effect, false, scratch);
     const struct evd_text fact = evd_text_print(scratch, EVD_TEXT_FMT ":" EVD_TEXT_FMT ".", EVD_TEXT_ARG(subject),
                                                 EVD_TEXT_ARG(results)),
-                          detail = evd_text_print(scratch, "%s %s", fact.bytes, evd_hint_sentence(hint));
+                          detail = evd_text_print(scratch, "%s %s", fact.bytes,
+                                                  evd_hint_sentence(hint, to->checks->scope, scratch));
     evd_checklist_add(to->checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LIKELY_SLIP,
                                                                          .form = to->form,
                                                                          .study = to->study->labelled->id,
@@ -356,7 +357,8 @@ void evd_slip_checks_finish(const struct evd_slip_checks *slips, struct evd_chec
             evd_text_print(checks->scratch, "%s%s%s.", copies, twin == NULL ? "" : ". The same numbers are in ",
                            twin == NULL ? "" : rows[twin->study]->label.bytes);
         const struct evd_text entered = fact_of(rows[i], rows[i]->results, ending, checks->scratch),
-                              advice = evd_text_from(evd_hint_sentence(numbers[i]->hint));
+                              advice =
+                                  evd_text_from(evd_hint_sentence(numbers[i]->hint, checks->scope, checks->scratch));
         struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_LIKELY_SLIP,
                                               .form = form,
                                               .study = rows[i]->study,

@@ -105,7 +105,8 @@ static bool is_comparable(const struct evd_synthesis_summary *before, const stru
 }
 
 static struct evd_texts details_of(const struct evd_synthesis_summary *before,
-                                   const struct evd_synthesis_summary *after, struct evd_arena *arena) {
+                                   const struct evd_synthesis_summary *after, struct evd_review_scope scope,
+                                   struct evd_arena *arena) {
     static const struct evd_run_summary no_run;
     struct evd_texts details = {
         .items = EVD_NEW_ARRAY(arena, struct evd_text, 2 + before->groups.count + after->groups.count)};
@@ -135,7 +136,7 @@ static struct evd_texts details_of(const struct evd_synthesis_summary *before,
             compare_group(&before->groups.items[i], NULL, &details, arena);
     if (before->run != NULL || after->run != NULL)
         evd_runs_describe_changes(before->run == NULL ? &no_run : before->run,
-                                  after->run == NULL ? &no_run : after->run, &details, arena);
+                                  after->run == NULL ? &no_run : after->run, scope, &details, arena);
     return details;
 }
 
@@ -147,7 +148,8 @@ static const struct evd_synthesis_summary *find(struct evd_synthesis_summaries s
 }
 
 struct evd_synthesis_change *evd_synthesis_changes_of(struct evd_synthesis_summaries before,
-                                                      struct evd_synthesis_summaries after, struct evd_arena *arena,
+                                                      struct evd_synthesis_summaries after,
+                                                      struct evd_review_scope scope, struct evd_arena *arena,
                                                       size_t *ret_count) {
     struct evd_synthesis_change *changes =
         EVD_NEW_ARRAY(arena, struct evd_synthesis_change, before.count + after.count);
@@ -159,7 +161,7 @@ struct evd_synthesis_change *evd_synthesis_changes_of(struct evd_synthesis_summa
             .synthesis = later->id, .name = later->name, .status = evd_name_of(EVD_ANALYSIS_ADDED)};
         if (earlier == NULL) continue;
         change->is_not_compared = !is_comparable(earlier, later);
-        change->details = details_of(earlier, later, arena);
+        change->details = details_of(earlier, later, scope, arena);
         change->status = evd_name_of(change->details.count > 0 ? EVD_ANALYSIS_CHANGED : EVD_ANALYSIS_UNCHANGED);
     }
     for (size_t i = 0; i < before.count; i++)

@@ -28,9 +28,9 @@ const char *evd_hint_code(enum evd_hint hint) {
     return wordings[hint].code;
 }
 
-const char *evd_hint_sentence(enum evd_hint hint) {
+const char *evd_hint_sentence(enum evd_hint hint, struct evd_review_scope scope, struct evd_arena *arena) {
     assert((size_t)hint < EVD_COUNT_OF(wordings));
-    return wordings[hint].sentence;
+    return evd_review_message(scope, wordings[hint].sentence, arena);
 }
 
 /* Rough effect sizes. They are only compared with each other, and never reported. */

@@ -13,6 +13,7 @@ const char *evd_omission_code(enum evd_omission_reason reason) {
     return reasons[reason].code;
 }
 
-const char *evd_omission_sentence(enum evd_omission_reason reason) {
-    return reasons[reason].sentence;
+const char *evd_omission_sentence(enum evd_omission_reason reason, struct evd_review_scope scope,
+                                  struct evd_arena *arena) {
+    return evd_review_message(scope, reasons[reason].sentence, arena);
 }

@@ -97,21 +97,23 @@ struct evd_run_value evd_run_value_of(const struct evd_value_line *line, struct 
     return value;
 }
 
-const char *evd_run_value_counts(const struct evd_run_value *value, const char *subject, struct evd_arena *arena) {
+const char *evd_run_value_counts(const struct evd_run_value *value, struct evd_review_scope scope,
+                                 struct evd_arena *arena) {
     const char *studies = value->studies == 0 ? "" : evd_count_studies((size_t)value->studies, arena);
     if (value->participants == 0) return studies;
-    return evd_text_print(arena, "%s%s%s %s%s", studies, value->studies == 0 ? "" : " and ",
-                          evd_count_digits((size_t)value->participants, arena), subject,
-                          value->participants == 1 ? "" : "s")
+    return evd_text_print(arena, "%s%s%s %s", studies, value->studies == 0 ? "" : " and ",
+                          evd_count_digits((size_t)value->participants, arena),
+                          evd_review_message(scope, value->participants == 1 ? "{subject}" : "{subjects}", arena))
         .bytes;
 }
 
 /* Two runs. */
 
 /* Accepts NULL. */
-static struct evd_text printed(const struct evd_run_value *value, struct evd_arena *arena) {
+static struct evd_text printed(const struct evd_run_value *value, struct evd_review_scope scope,
+                               struct evd_arena *arena) {
     if (value == NULL) return (struct evd_text){0};
-    const char *counts = evd_run_value_counts(value, "participant", arena);
+    const char *counts = evd_run_value_counts(value, scope, arena);
     return evd_text_print(arena, EVD_TEXT_FMT "%s%s", EVD_TEXT_ARG(value->text), counts[0] == '\0' ? "" : ", from ",
                           counts);
 }
@@ -122,23 +124,24 @@ static struct evd_name status_of(const void *before, const void *after, bool is_
 }
 
 static void add_value(struct evd_run_comparison *comparison, struct evd_text term, const struct evd_run_value *before,
-                      const struct evd_run_value *after, struct evd_arena *arena) {
-    struct evd_value_change change = {.term = term, .before = printed(before, arena), .after = printed(after, arena)};
+                      const struct evd_run_value *after, struct evd_review_scope scope, struct evd_arena *arena) {
+    struct evd_value_change change = {
+        .term = term, .before = printed(before, scope, arena), .after = printed(after, scope, arena)};
     change.status = status_of(before, after, evd_text_equal(change.before, change.after));
     *EVD_LIST_APPEND(arena, comparison->values) = change;
 }
 
 struct evd_run_comparison evd_runs_compare(const struct evd_run_summary *before, const struct evd_run_summary *after,
-                                           struct evd_arena *arena) {
+                                           struct evd_review_scope scope, struct evd_arena *arena) {
     struct evd_run_comparison comparison = {0};
     for (size_t i = 0; i < after->values.count; i++) {
         const struct evd_run_value *value = &after->values.items[i];
-        add_value(&comparison, value->term, EVD_LIST_FIND(before->values, term, value->term), value, arena);
+        add_value(&comparison, value->term, EVD_LIST_FIND(before->values, term, value->term), value, scope, arena);
     }
     for (size_t i = 0; i < before->values.count; i++) {
         const struct evd_run_value *value = &before->values.items[i];
         if (EVD_LIST_FIND(after->values, term, value->term) == NULL)
-            add_value(&comparison, value->term, value, NULL, arena);
+            add_value(&comparison, value->term, value, NULL, scope, arena);
     }
     // cppcheck-suppress internalAstError ; its parser fails on this valid loop
     for (size_t i = 0; i < after->files.count; i++) {
@@ -232,11 +235,11 @@ static void describe_studies(const struct evd_run_summary *before, const struct 
 }
 
 void evd_runs_describe_changes(const struct evd_run_summary *before, const struct evd_run_summary *after,
-                               struct evd_texts *details, struct evd_arena *arena) {
+                               struct evd_review_scope scope, struct evd_texts *details, struct evd_arena *arena) {
     static const char *const headings[EVD_END_OF_analysis_change_status] = {[EVD_ANALYSIS_CHANGED] = "Replaced files",
                                                                             [EVD_ANALYSIS_ADDED] = "New files",
                                                                             [EVD_ANALYSIS_DELETED] = "Removed files"};
-    const struct evd_run_comparison comparison = evd_runs_compare(before, after, arena);
+    const struct evd_run_comparison comparison = evd_runs_compare(before, after, scope, arena);
     struct evd_texts paths[EVD_END_OF_analysis_change_status] = {0};
     if (before->is_outdated != after->is_outdated && after->files.count > 0)
         add_sentence(details,

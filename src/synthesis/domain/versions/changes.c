@@ -173,8 +173,8 @@ void evd_review_changes_complete(const struct evd_change_inputs *inputs, struct 
     evd_conclusions_compare(inputs->before, inputs->after, changes, arena);
     changes->syntheses.items = evd_synthesis_changes_of(
         (struct evd_synthesis_summaries){inputs->before->syntheses.items, inputs->before->syntheses.count},
-        (struct evd_synthesis_summaries){inputs->after->syntheses.items, inputs->after->syntheses.count}, arena,
-        &changes->syntheses.count);
+        (struct evd_synthesis_summaries){inputs->after->syntheses.items, inputs->after->syntheses.count},
+        inputs->pair.after.data->scope, arena, &changes->syntheses.count);
     evd_corrections_find(&inputs->pair, changes, arena, scratch);
     changes->appraisals = evd_appraisal_changes(&inputs->pair, arena, scratch);
     add_notes(changes, inputs->drops_former_gold, arena);

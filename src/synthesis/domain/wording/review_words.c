@@ -4,6 +4,7 @@
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/text.h"
 #include "evidenced/records/dictionary.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 
 #include <assert.h>
 #include <string.h>
@@ -35,6 +36,16 @@ static const struct nouns {
     [EVD_SUBJECTS_ANIMALS] = {"animal", "animals", "no animal", "every animal", .is_counted = true},
     [EVD_SUBJECTS_OTHER] = {"sample", "samples", "no sample", "every sample", .is_counted = false}};
 
+struct evd_review_scope evd_review_scope_of(const struct evd_protocol_statements *statements, struct evd_arena *arena) {
+    struct evd_review_scope scope = {.kind = statements->kind.value,
+                                     .subjects = statements->subjects.value,
+                                     .subjects_name =
+                                         evd_name_as_noun(evd_meta_name(statements->subjects_name, "", arena), arena)};
+    if (scope.kind == EVD_REVIEW_OF_SINGLE_GROUPS)
+        scope.proportion_name = evd_name_as_noun(evd_meta_name(statements->proportion_name, "", arena), arena);
+    return scope;
+}
+
 struct evd_review_words evd_review_words_of(struct evd_review_scope scope) {
     assert(scope.kind >= 0 && scope.kind < EVD_END_OF_question_type);
     assert(scope.subjects >= 0 && scope.subjects < EVD_END_OF_review_subjects);
@@ -60,13 +71,15 @@ struct evd_review_words evd_review_words_of(struct evd_review_scope scope) {
 }
 
 static const char *word_named(const struct evd_review_words *words, struct evd_text name) {
+    const char *subject = words->subject == NULL ? "subject" : words->subject;
     const struct {
         const char *name, *word;
     } named[] = {{"subjects", words->subjects}, {"treated", words->treated},     {"untreated", words->untreated},
                  {"nobody", words->nobody},     {"everybody", words->everybody}, {"arm", words->arm},
                  {"arms", words->arms},         {"control", words->control},     {"trial", words->trial},
                  {"trials", words->trials},     {"effect", words->effect},       {"effects", words->effects},
-                 {"relation", words->relation}, {"measure", words->measure},     {"asymmetry", words->asymmetry}};
+                 {"relation", words->relation}, {"measure", words->measure},     {"asymmetry", words->asymmetry},
+                 {"subject", subject}};
     for (size_t i = 0; i < EVD_COUNT_OF(named); i++)
         if (evd_text_equal_ignoring_case(name, evd_text_from(named[i].name))) return named[i].word;
     return NULL;
@@ -93,10 +106,14 @@ const char *evd_review_sentence(struct evd_review_scope scope, const char *sente
     return sentence;
 }
 
-const char *evd_review_everybody(struct evd_review_scope scope, struct evd_arena *arena) {
+const char *evd_review_message(struct evd_review_scope scope, const char *sentence, struct evd_arena *arena) {
     if (scope.subjects == 0) scope.subjects = EVD_SUBJECTS_PEOPLE;
+    return evd_review_sentence(scope, sentence, arena);
+}
+
+const char *evd_review_everybody(struct evd_review_scope scope, struct evd_arena *arena) {
     scope.subjects_name = NULL;
-    return evd_review_sentence(scope, "All {subjects}", arena);
+    return evd_review_message(scope, "All {subjects}", arena);
 }
 
 const char *evd_review_size_text(struct evd_review_scope scope, const char *digits, struct evd_arena *arena) {

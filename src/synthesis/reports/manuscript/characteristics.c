@@ -38,7 +38,7 @@ static void row(struct evd_results_page *page, const struct evd_result_study *st
         (cell.is_number ? evd_sheet_number : evd_sheet_text)(&page->writer, cell.text);
     }
     evd_sheet_text(&page->writer,
-                   evd_text_from(study->reason == EVD_NOT_OMITTED ? "" : evd_omission_sentence(study->reason)));
+                   evd_text_from(evd_omission_sentence(study->reason, page->results->scope, page->arena)));
     evd_sheet_id(&page->writer, study->labelled->id);
     for (size_t i = 0; i < columns->count; i++) {
         const struct evd_question *arms = evd_characteristic_arms(page->form, &columns->items[i]);

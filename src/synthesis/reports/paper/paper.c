@@ -122,8 +122,10 @@ static void add_study(void *self, const struct evd_result_form *form, const stru
 static void add_form(struct evd_paper *paper, const struct evd_report_form *form) {
     struct folder folder = {.paper = paper};
     for (size_t i = 0; i < FORM_FILES; i++) {
-        folder.results[i] = (struct evd_results){
-            .format = form_files[i].source->results, .form = &form->results, .arena = paper->arena};
+        folder.results[i] = (struct evd_results){.format = form_files[i].source->results,
+                                                 .form = &form->results,
+                                                 .arena = paper->arena,
+                                                 .scope = paper->report->analyses->data.scope};
         folder.sheets[i] = evd_paper_open(paper, form_files[i].file);
         folder.sheets[i]->error = evd_results_begin(&folder.results[i], paper->arena);
     }

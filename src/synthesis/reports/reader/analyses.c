@@ -1,6 +1,5 @@
 #include "synthesis/reports/analyses/analyses.h"
 #include "evidenced/runtime/result_cache.h"
-#include "evidenced/synthesis/domain/wording/names.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/synthesis/reports/stored/protocol.h"
 #include "synthesis/reports/versions/parts.h"
@@ -28,13 +27,7 @@ struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_re
     const struct evd_outcome read = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);
     if (read.code != EVD_OK) return read;
     analyses->statements = protocol.statements;
-    analyses->data.scope = (struct evd_review_scope){
-        .kind = protocol.statements->kind.value,
-        .subjects = protocol.statements->subjects.value,
-        .subjects_name = evd_name_as_noun(evd_meta_name(protocol.statements->subjects_name, "", arena), arena)};
-    if (protocol.statements->kind.value == EVD_REVIEW_OF_SINGLE_GROUPS)
-        analyses->data.scope.proportion_name =
-            evd_name_as_noun(evd_meta_name(protocol.statements->proportion_name, "", arena), arena);
+    analyses->data.scope = evd_review_scope_of(protocol.statements, arena);
     if ((report->request.parts & EVD_REPORT_ONE_ANALYSIS) != 0) {
         analyses->items = evd_analysis_find(plan, call->ids.analysis);
         analyses->count = 1;

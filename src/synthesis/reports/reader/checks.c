@@ -101,6 +101,7 @@ struct evd_report_checks *evd_report_checks_new(struct evd_call *call, const str
     for (; forms.count < report->form_count; forms.count++)
         forms.items[forms.count] = report->forms[forms.count].results.id;
     evd_checks_init(&reading->checks, call->membership, report->totals, evd_call_arena(call));
+    reading->checks.scope = report->analyses->data.scope;
     reading->checks.memo = evd_result_cache_memo(call, report->totals);
     reading->studies = (struct evd_study_checks){
         .checks = &reading->checks, .workflow = report->workflow, .flow = report->rules, .forms = forms};

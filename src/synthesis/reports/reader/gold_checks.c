@@ -68,7 +68,10 @@ struct evd_gold_checks *evd_gold_checks_new(struct evd_call *call, const struct 
     }
     summarisers->checks = &checks->results;
     /* Only the studies of an analysed form have their arms' former names. */
-    const evd_uuid name = evd_made_id("checks", form->id, form->id, evd_report_analyses_need(report, form));
+    evd_uuid name = evd_made_id("checks", form->id, form->id, evd_report_analyses_need(report, form));
+    /* The cached findings are worded. */
+    evd_checklist_add_fact(&name,
+                           evd_text_from(evd_review_message(reading->checks.scope, "{subject}/{subjects}", arena)));
     evd_summarisers_add(
         summarisers, (struct evd_summariser){.make = make_summary,
                                              .append = append_summary,

@@ -221,7 +221,8 @@ static void write_omission(struct evd_results_page *page, const struct evd_label
     evd_sheet_text(&page->writer, study->label);
     write_subject(&page->writer, &omission.subject);
     evd_sheet_text(&page->writer, evd_text_from(evd_omission_code(omission.reason)));
-    evd_sheet_text(&page->writer, evd_text_from(evd_omission_sentence(omission.reason)));
+    evd_sheet_text(&page->writer,
+                   evd_text_from(evd_omission_sentence(omission.reason, page->results->scope, page->arena)));
     evd_sheet_id(&page->writer, study->id);
     evd_sheet_end_row(&page->writer);
 }
@@ -232,4 +233,5 @@ static void left_out_rows(struct evd_results_page *page, const struct evd_result
         write_omission(page, study->labelled, omissions[i]);
 }
 
-EVD_RESULT_SOURCE(left_out, .names_others = true, .header = left_out_header, .study = left_out_rows);
+EVD_RESULT_SOURCE(left_out, .names_others = true, .needs_scope = true, .header = left_out_header,
+                  .study = left_out_rows);

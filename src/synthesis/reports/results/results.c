@@ -1,4 +1,5 @@
 #include "synthesis/reports/results/results.h"
+#include "evidenced/synthesis/reports/stored/protocol.h"
 #include "synthesis/reports/reader/export_read.h"
 
 #include <assert.h>
@@ -73,6 +74,12 @@ static struct evd_outcome begin(struct evd_call *call, const struct evd_result_f
     *state->results = (struct evd_results){.format = format, .form = &state->report->forms->results, .arena = arena};
     if (format->study == NULL) state->results->cursor.next = state->report->forms->studies.count;
     state->results->is_for_journal = evd_call_argument(call, &evd_parameter_journal).number != 0;
+    if (format->needs_scope) {
+        struct evd_protocol protocol;
+        outcome = evd_protocol_read(call, state->report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);
+        if (outcome.code != EVD_OK) return outcome;
+        state->results->scope = evd_review_scope_of(protocol.statements, arena);
+    }
     return evd_results_begin(state->results, evd_call_arena(call));
 }
 

@@ -13,7 +13,8 @@ extern const struct evd_parameter evd_parameter_journal;
 struct evd_results {
     const struct evd_result_format *format;
     const struct evd_result_form *form;
-    struct evd_arena *arena; /* outlasts the file */
+    struct evd_arena *arena;       /* outlasts the file */
+    struct evd_review_scope scope; /* may be zero unless the format needs it */
     struct evd_result_columns columns;
     struct evd_spellings spellings;
     struct evd_bias_row *figure_rows;
@@ -35,7 +36,7 @@ struct evd_results_page {
 };
 
 struct evd_result_format {
-    bool needs_columns, needs_effects, needs_judgements;
+    bool needs_columns, needs_effects, needs_judgements, needs_scope;
     bool names_others;                             /* than the included studies; their labels depend on every record */
     void (*header)(struct evd_results_page *page); /* NULL: not a table */
     void (*study)(struct evd_results_page *page, const struct evd_result_study *study); /* NULL: reads no studies */
@@ -53,7 +54,7 @@ static inline void evd_results_write_flag(struct evd_results_page *page, bool is
 }
 
 /**
- * Start a file whose first three members are set. NotFound if the form's questions do not measure what the format
+ * Start a file whose first four members are set. NotFound if the form's questions do not measure what the format
  * needs; SizeLimitExceeded, with its text in `scratch`.
  */
 struct evd_outcome evd_results_begin(struct evd_results *results, struct evd_arena *scratch);

@@ -138,7 +138,7 @@ static void add_plan_edits(struct changes *changes, const struct source *source,
     const struct evd_analysis_plan *before = labelled(changes, earlier, later),
                                    *after = labelled(changes, later, later);
     const struct evd_plan_ends ends = {
-        .before = before, .after = after, .parts = EVD_ALL_PARTS, .names = &changes->names};
+        .before = before, .after = after, .parts = EVD_ALL_PARTS, .names = &changes->names, .scope = changes->scope};
     note_planned(changes, later);
     add_edit(changes, source, evd_plan_change(ends, evd_methods_subject(), arena));
     for (size_t i = 0; i < before->analyses.count; i++)
@@ -217,7 +217,8 @@ static struct evd_protocol_change compare_ends(void *self, const struct evd_plan
         net = evd_plan_change((struct evd_plan_ends){.before = labelled(changes, before, after),
                                                      .after = labelled(changes, after, after),
                                                      .parts = parts,
-                                                     .names = &changes->names},
+                                                     .names = &changes->names,
+                                                     .scope = changes->scope},
                               first->change.amendment.subject, evd_call_arena(call));
     else
         net = compare(history, scoped(start, before, evd_call_arena(call)), scoped(end, after, evd_call_arena(call)),

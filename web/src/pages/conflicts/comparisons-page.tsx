@@ -42,7 +42,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
           Finalised {count(approval.approved, 'study', 'studies')}; {approval.differing} with differences,{' '}
           {approval.skipped} skipped.
           {approval.skipped > 0 &&
-            ' A study is skipped if it is reserved or queried, if too few reviewers have answered, if it has more events than participants, if its final answers were retracted, or if it is in a completed stage.'}
+            ' A study is skipped if it is reserved or queried, if too few reviewers have answered, if its events exceed its n, if its final answers were retracted, or if it is in a completed stage.'}
         </Note>
       )}
       <PagedList load={(page) => api.get('/forms/{form}/tasks', { form }, page)} empty={empty}>

@@ -13,6 +13,7 @@
 
 #include "evidenced/domain/protocol/views.h"
 #include "evidenced/synthesis/domain/amendments/question_names.h"
+#include "evidenced/synthesis/domain/wording/review_words.h"
 
 enum evd_compared_parts {
     EVD_STATED_PARTS, /* only those that the earlier version had */
@@ -51,6 +52,7 @@ struct evd_plan_ends {
     const struct evd_analysis_plan *before, *after; /* neither is NULL */
     enum evd_compared_parts parts;
     const struct evd_question_names *names; /* may be NULL */
+    struct evd_review_scope scope;          /* for the words */
 };
 
 /** The subject of a change of the review's methods. */

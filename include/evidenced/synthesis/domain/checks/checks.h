@@ -8,6 +8,7 @@
 
 #include "evidenced/base/memo.h"
 #include "evidenced/domain/overview/checklist.h"
+#include "evidenced/synthesis/domain/wording/review_words.h"
 
 struct evd_person_name {
     struct evd_text text;
@@ -23,6 +24,7 @@ struct evd_checks {
     struct evd_uuid_map registrations;           /* those seen so far; starts zeroed */
     struct evd_other_form_study *in_other_forms; /* see other_forms.h */
     const struct evd_memo *memo;                 /* for the hints; may be NULL */
+    struct evd_review_scope scope;               /* for the words of findings */
 };
 
 /** Borrows all three. */

@@ -4,6 +4,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/views.h"
+#include "evidenced/synthesis/domain/wording/review_words.h"
 
 struct evd_synthesis_summaries {
     const struct evd_synthesis_summary *items;
@@ -15,7 +16,8 @@ struct evd_synthesis_summaries {
  * and studies by id. In the arena; borrows the names.
  */
 struct evd_synthesis_change *evd_synthesis_changes_of(struct evd_synthesis_summaries before,
-                                                      struct evd_synthesis_summaries after, struct evd_arena *arena,
+                                                      struct evd_synthesis_summaries after,
+                                                      struct evd_review_scope scope, struct evd_arena *arena,
                                                       size_t *ret_count);
 
 #endif

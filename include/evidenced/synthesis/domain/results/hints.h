@@ -8,6 +8,7 @@
 
 #include "evidenced/base/memo.h"
 #include "evidenced/synthesis/domain/results/effect_measure.h"
+#include "evidenced/synthesis/domain/wording/review_words.h"
 
 enum evd_hint {
     EVD_NO_HINT,
@@ -16,8 +17,8 @@ enum evd_hint {
 #undef EVD_HINT
 };
 
-/** The likely slip, and what to look for in the paper. Static. */
-const char *evd_hint_sentence(enum evd_hint hint);
+/** The likely slip, and what to look for in the paper. Static, or in the arena. */
+const char *evd_hint_sentence(enum evd_hint hint, struct evd_review_scope scope, struct evd_arena *arena);
 /** `quoteSaysSe`, … Static, and never renamed, because it is part of a finding's key. */
 const char *evd_hint_code(enum evd_hint hint);
 

@@ -4,6 +4,7 @@
 
 #include "evidenced/base/text.h"
 #include "evidenced/base/uuid.h"
+#include "evidenced/synthesis/domain/wording/review_words.h"
 
 enum evd_omission_reason {
     EVD_NOT_OMITTED,
@@ -27,7 +28,8 @@ struct evd_omission {
 /** `noGold`, … Static, and never renamed. Empty for EVD_NOT_OMITTED. */
 const char *evd_omission_code(enum evd_omission_reason reason);
 
-/** A sentence for the person. Static. */
-const char *evd_omission_sentence(enum evd_omission_reason reason);
+/** A sentence for the person, in the review's words. Static, or in the arena. */
+const char *evd_omission_sentence(enum evd_omission_reason reason, struct evd_review_scope scope,
+                                  struct evd_arena *arena);
 
 #endif

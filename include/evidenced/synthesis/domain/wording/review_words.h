@@ -29,6 +29,11 @@ struct evd_review_words {
     bool is_association;             /* it says "is associated with" */
 };
 
+struct evd_protocol_statements;
+
+/** The scope that the protocol states, with its names in the arena. */
+struct evd_review_scope evd_review_scope_of(const struct evd_protocol_statements *statements, struct evd_arena *arena);
+
 /** What the scope leaves open gets neutral words. */
 struct evd_review_words evd_review_words_of(struct evd_review_scope scope);
 
@@ -37,6 +42,12 @@ struct evd_review_words evd_review_words_of(struct evd_review_scope scope);
  * {treated}". It must be a constant of ours, without a user's text. In the arena.
  */
 const char *evd_review_sentence(struct evd_review_scope scope, const char *sentence, struct evd_arena *arena);
+
+/**
+ * The same for a finding or a reason. Unstated subjects are participants there, because an old dismissal of a finding
+ * is tied to its words.
+ */
+const char *evd_review_message(struct evd_review_scope scope, const char *sentence, struct evd_arena *arena);
 
 /** "All animals", as the name of a subgroup. Rows of findings store it, so it ignores the name of the subjects. */
 const char *evd_review_everybody(struct evd_review_scope scope, struct evd_arena *arena);

@@ -90,14 +90,9 @@ static bool has_values_in(const struct evd_script_result *script, int place) {
     return false;
 }
 
-static bool is_of_animals(struct evd_builder *builder) {
-    return evd_builder_scope(builder)->subjects == EVD_SUBJECTS_ANIMALS;
-}
-
 /* An old result has one value, without a term. */
 static void write_sentence(const struct evd_run_value *value, struct evd_builder *builder) {
-    const char *counts =
-        evd_run_value_counts(value, is_of_animals(builder) ? "animal" : "participant", evd_builder_arena(builder));
+    const char *counts = evd_run_value_counts(value, *evd_builder_scope(builder), evd_builder_arena(builder));
     if (value->term.size_bytes == 0)
         evd_builder_print(builder, "%s. ", value->text.bytes);
     else
@@ -207,7 +202,8 @@ static void write_supplement_values(const struct section *section) {
     evd_builder_headings(builder, (const char *const[]){"Result", "Estimate", NULL});
     if (has_studies) evd_builder_text_cell(builder, EVD_TEXT("Studies"));
     if (has_participants)
-        evd_builder_text_cell(builder, is_of_animals(builder) ? EVD_TEXT("Animals") : EVD_TEXT("Participants"));
+        evd_builder_text_cell(builder, evd_text_from(evd_review_message(*evd_builder_scope(builder), "{Subjects}",
+                                                                        evd_builder_arena(builder))));
     for (const struct evd_run_value *value = first; value < end; value++) {
         if (value->place.value != EVD_SHOWN_IN_SUPPLEMENT) continue;
         evd_builder_row(builder);

@@ -320,8 +320,9 @@ static void add_table(const struct evd_cited_studies *included, const struct evd
         evd_cited_studies_name(included, study->labelled->id, study->labelled->label, builder);
         if (study->reason != EVD_NOT_OMITTED) {
             evd_builder_print(builder, "\n");
-            evd_builder_gap_at(builder, EVD_PLACE_STUDIES, study->labelled->id, "%s",
-                               evd_omission_sentence(study->reason));
+            evd_builder_gap_at(
+                builder, EVD_PLACE_STUDIES, study->labelled->id, "%s",
+                evd_omission_sentence(study->reason, *evd_builder_scope(builder), evd_builder_arena(builder)));
         }
         (has_columns ? add_cells : add_lines)(described, study, builder);
         has_blank |= has_columns && study->answer_count < answered;

@@ -19,8 +19,9 @@ static struct evd_synthesis_group group_of(const char *key, const char *name, co
 static struct evd_synthesis_change change_of(struct evd_synthesis_group before, struct evd_synthesis_group after) {
     const struct evd_synthesis_summary earlier = {.groups = {&before, 1}}, later = {.groups = {&after, 1}};
     size_t count = 0;
-    const struct evd_synthesis_change *changes = evd_synthesis_changes_of(
-        (struct evd_synthesis_summaries){&earlier, 1}, (struct evd_synthesis_summaries){&later, 1}, &arena, &count);
+    const struct evd_synthesis_change *changes = evd_synthesis_changes_of((struct evd_synthesis_summaries){&earlier, 1},
+                                                                          (struct evd_synthesis_summaries){&later, 1},
+                                                                          (struct evd_review_scope){0}, &arena, &count);
     ck_assert_uint_eq(count, 1);
     return changes[0];
 }
@@ -59,8 +60,9 @@ END_TEST
 START_TEST(deleted_syntheses_follow_the_new_ones) {
     const struct evd_synthesis_summary earlier = {.id = {{1}}}, later = {.id = {{2}}};
     size_t count = 0;
-    const struct evd_synthesis_change *changes = evd_synthesis_changes_of(
-        (struct evd_synthesis_summaries){&earlier, 1}, (struct evd_synthesis_summaries){&later, 1}, &arena, &count);
+    const struct evd_synthesis_change *changes = evd_synthesis_changes_of((struct evd_synthesis_summaries){&earlier, 1},
+                                                                          (struct evd_synthesis_summaries){&later, 1},
+                                                                          (struct evd_review_scope){0}, &arena, &count);
     ck_assert_uint_eq(count, 2);
     ck_assert_int_eq(changes[0].status.value, EVD_ANALYSIS_ADDED);
     ck_assert_int_eq(changes[1].status.value, EVD_ANALYSIS_DELETED);

@@ -68,7 +68,7 @@ START_TEST(a_row_gets_the_hint_that_names_its_slip) {
     };
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
         enum evd_hint hint = hint_beside(cases[i].row, OTHERS);
-        ck_assert_msg(hint == cases[i].expected, "case %zu: %s", i, evd_hint_sentence(hint));
+        ck_assert_msg(hint == cases[i].expected, "case %zu: %s", i, evd_hint_code(hint));
     }
     ck_assert_int_eq(hint_beside((struct evd_hint_row){MEANS({-6, 10, 70}, {-12, 10, 70})}, 2), EVD_NO_HINT);
     end();

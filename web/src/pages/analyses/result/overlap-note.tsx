@@ -13,10 +13,10 @@ const OVERLAPS: Record<string, { text: string; remedies: Record<string, Partial<
     },
   },
   undeclared: {
-    text: 'There is no total, because a study’s subgroups may share participants. Smokers and non-smokers do not; women and smokers do.',
+    text: 'There is no total, because a study’s subgroups may overlap. Smokers and non-smokers do not; women and smokers do.',
     remedies: { 'They share nobody': { totals: 'all' } },
   },
-  participants: { text: 'There is no total, because some participants are in several subgroups.', remedies: {} },
+  participants: { text: 'There is no total, because some subgroups overlap.', remedies: {} },
 };
 
 /** Why subgroups have no total, and how to get one. */

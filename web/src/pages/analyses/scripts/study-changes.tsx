@@ -10,11 +10,11 @@ const AT_FIRST = 4;
 /** metafor's names say little outside a script, and `ci` suggests a confidence interval. */
 const COLUMN_WORDS = new Map([
   ['ai', 'Intervention, events'],
-  ['n1i', 'Intervention, participants'],
+  ['n1i', 'Intervention, n'],
   ['m1i', 'Intervention, mean'],
   ['sd1i', 'Intervention, SD'],
   ['ci', 'Control, events'],
-  ['n2i', 'Control, participants'],
+  ['n2i', 'Control, n'],
   ['m2i', 'Control, mean'],
   ['sd2i', 'Control, SD'],
 ]);

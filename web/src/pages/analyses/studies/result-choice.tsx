@@ -28,7 +28,7 @@ export function ResultChoice({ result, study: { id, options, optionKeys, reason 
   if (options.length === 0) return <>{forget}</>;
   return (
     <fieldset class="stack tight">
-      <legend>{isMultiple ? 'Tick several only if no participant is in two of them' : 'Which result counts?'}</legend>
+      <legend>{isMultiple ? 'Tick several only if their groups do not overlap' : 'Which result counts?'}</legend>
       {options.map((option) => (
         <Choice
           key={option}
@@ -42,7 +42,7 @@ export function ResultChoice({ result, study: { id, options, optionKeys, reason 
       ))}
       {stored && !input && reason === 'needsChoice' && (
         <Note tone="warn">
-          The saved choice does not decide this. Choose exactly one result for each separate group of participants.
+          The saved choice does not decide this. Choose exactly one result for each separate group.
         </Note>
       )}
       <div class="row tight">
