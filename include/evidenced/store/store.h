@@ -99,8 +99,8 @@ struct evd_catalogue {
     const struct evd_file_layout *files; /* NULL: no records hold files */
     /* Are the collection's records now only ever deleted? NULL: no collection is retired. */
     bool (*is_retired)(evd_collection in);
-    /* Does this write, of a record outside projects, complete an erasure? The old versions of those records and of
-     * *ret_project's (nil: no project's) must then be purged. NULL: no write does. */
+    /* Does this write complete an erasure? A purge then covers the records outside projects and *ret_project's (nil: no
+     * project's). For a write inside that project, it covers only that collection of it. NULL: no write does. */
     bool (*erases)(const struct evd_write *write, evd_uuid *ret_project);
 };
 
