@@ -1,4 +1,4 @@
-/* A hash map from UUID to pointer, in an arena. Keys must be random or hashed. */
+/* A hash map from UUID to pointer, in an arena. */
 #ifndef EVIDENCED_BASE_UUID_MAP_H
 #define EVIDENCED_BASE_UUID_MAP_H
 
@@ -7,11 +7,10 @@
 
 struct evd_uuid_map {
     struct evd_arena *arena;
-    struct evd_uuid_map_node **buckets;
-    size_t bucket_count;
+    struct evd_uuid_table *table; /* copies of the map share it */
 };
 
-/** An empty map. It holds any number of entries, and slows down well beyond `expected_count`. */
+/** An empty map. It holds any number of entries. `expected_count` only lets it grow in fewer steps. */
 void evd_uuid_map_init(struct evd_uuid_map *map, struct evd_arena *arena, size_t expected_count);
 
 /** The same as a value. */
