@@ -498,6 +498,7 @@ static bool attempt_guarded(struct evd_call *call, struct prior prior, bool **re
         evd_reads_begin(call, call->txn, &escape);
         call->reads->revision = prior.revision;
         call->reads->final = prior.final;
+        if (call->long_read.is_open) call->reads->kept_images = evd_kept_images_new(evd_call_arena(call));
         call->conflicted = attempt(call);
         evd_memory_own_response(call);
         break;

@@ -53,6 +53,8 @@ void evd_long_read_end(struct evd_call *call) {
      * replacement would then be cleaned up, so any references to cached definitions in `reads` would leak.
      */
     assert(reads->definition_count == 0);
+    evd_kept_images_done(reads->kept_images);
+    reads->kept_images = NULL;
     open_transaction(call);
     evd_reads_begin(call, call->txn, reads->escape);
     call->reads->optional_failure = reads->optional_failure;

@@ -105,6 +105,7 @@ struct evd_reads {
     uint64_t stored_revision;              /* 0 until it is read */
     bool may_read_revision;                /* in the read hook of a view, beside other daemons */
     evd_stamp final;                       /* of a long read without a fleet; see finished_seals.h */
+    struct evd_kept_images *kept_images;   /* NULL outside a long read */
     evd_stamp largest;
     bool tolerates_future; /* see evd_reader_tolerate_future */
     bool met_unknown_name, admitted;
@@ -264,6 +265,18 @@ void evd_conformance_check(struct evd_call *call);
         if (passing->commit != EVD_COMMIT_READ && passing->scope != EVD_WRITES_INSTANCES && !(call)->is_background)    \
             EVD_CRASH_POINT(id);                                                                                       \
     } while (0)
+
+/* kept_images.c */
+
+/** Its memory is released by `done`, or with `owner`. */
+struct evd_kept_images *evd_kept_images_new(struct evd_arena *owner);
+void evd_kept_images_done(struct evd_kept_images *kept);
+
+/** A copy in the attempt's arena, which is empty if the store has no such record. False: ask the store. */
+bool evd_kept_image_get(struct evd_call *call, struct evd_key key, struct evd_image *ret_image);
+
+/** Offers what the store returned for the key. */
+void evd_kept_image_put(struct evd_call *call, struct evd_key key, struct evd_image image);
 
 /* blinding.c */
 

@@ -205,21 +205,32 @@ static bool is_known(const struct evd_read_entry *entry) {
     return entry->image.size_bytes > 0 || entry->record != NULL;
 }
 
-static void get_named(struct evd_call *call) {
+/* Sets the image of each named entry that is not known yet. */
+static void read_images(struct evd_call *call) {
     struct evd_reads *reads = call->reads;
-    struct evd_key *keys = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_key, reads->count - reads->fetched);
-    size_t count = 0;
-    for (size_t at = reads->fetched; at < reads->count; at++)
-        if (!is_known(&reads->entries[at])) keys[count++] = reads->entries[at].key;
-    struct evd_image *images = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_image, count);
-    struct evd_store_result result = evd_txn_get(reads->txn, keys, count, images);
-    if (result.status != EVD_STORE_OK) evd_attempt_settle_store(call, result.status);
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_key *keys = EVD_NEW_ARRAY(arena, struct evd_key, reads->count - reads->fetched);
+    size_t *places = EVD_NEW_ARRAY(arena, size_t, reads->count - reads->fetched), count = 0;
     for (size_t at = reads->fetched; at < reads->count; at++) {
         struct evd_read_entry *entry = &reads->entries[at];
-        if (is_known(entry)) continue;
-        entry->image = *images++;
-        if (!is_lent(reads, at)) entry->record = decode(call, entry->key.in, entry->image);
+        if (is_known(entry) || evd_kept_image_get(call, entry->key, &entry->image)) continue;
+        keys[count] = entry->key;
+        places[count++] = at;
     }
+    struct evd_image *images = EVD_NEW_ARRAY(arena, struct evd_image, count);
+    struct evd_store_result result = evd_txn_get(reads->txn, keys, count, images);
+    if (result.status != EVD_STORE_OK) evd_attempt_settle_store(call, result.status);
+    for (size_t i = 0; i < count; i++) {
+        reads->entries[places[i]].image = images[i];
+        evd_kept_image_put(call, keys[i], images[i]);
+    }
+}
+
+static void get_named(struct evd_call *call) {
+    struct evd_reads *reads = call->reads;
+    read_images(call);
+    for (size_t at = reads->fetched; at < reads->count; at++)
+        if (!is_lent(reads, at)) (void)record_of(call, at);
     reads->fetched = reads->count;
 }
 
@@ -253,6 +264,7 @@ struct evd_reader_scope evd_reader_scope_begin(struct evd_call *call) {
     call->reads->admitted = true;
     call->reads->tolerates_future = scope.outer->tolerates_future;
     call->reads->final = scope.outer->final;
+    call->reads->kept_images = scope.outer->kept_images;
     return scope;
 }
 

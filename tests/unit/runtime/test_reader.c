@@ -8,6 +8,7 @@
 
 #include "evidenced/commands/bodies.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/kept_images.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
 
@@ -178,6 +179,32 @@ START_TEST(a_key_named_again_is_asked_for_once_and_gives_the_same_record) {
     run_ok(read_one_twice);
     ck_assert_uint_eq(studies_asked, 1);
     ck_assert_uint_eq(fetches(), 1);
+    end();
+}
+END_TEST
+
+static bool keeps_studies;
+
+static void read_in_three_scopes(struct evd_call *call) {
+    evd_reader_begin_long(call);
+    evd_reader_keep_images(call, keeps_studies ? EVD_IN_STUDY : EVD_IN_FORM);
+    for (int pass = 0; pass < 3; pass++) {
+        const struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        read_many(call);
+        evd_reader_scope_end(call, &scope);
+    }
+}
+
+START_TEST(a_long_read_asks_once_for_the_records_that_it_keeps_even_if_they_are_absent) {
+    begin();
+    add_studies();
+    evd_store_observe(house.store, count_studies, NULL);
+    for (int keeps = 0; keeps < 2; keeps++) {
+        keeps_studies = keeps;
+        studies_asked = 0;
+        run_ok(read_in_three_scopes);
+        ck_assert_uint_eq(studies_asked, (size_t)(keeps ? 1 : 3) * 2 * STUDIES);
+    }
     end();
 }
 END_TEST
@@ -445,6 +472,7 @@ END_TEST
 EVD_TEST_MAIN("runtime: the reader", many_keys_come_in_one_call_each_into_its_slot,
               an_attempt_may_read_more_than_one_call_takes_in_several,
               a_key_named_again_is_asked_for_once_and_gives_the_same_record,
+              a_long_read_asks_once_for_the_records_that_it_keeps_even_if_they_are_absent,
               the_nil_id_names_nothing_and_is_not_asked_for, a_record_got_and_scanned_is_one_record,
               another_projects_records_are_not_there, a_definition_is_read_once_and_then_comes_from_the_cache,
               a_definition_named_twice_is_one_and_one_that_is_not_there_is_none,

@@ -46,9 +46,11 @@
  *   - The summaries of all studies fit in memory, even if their answers do not.
  *   - Damaged gold fails the report with StoreCorrupt. It is never skipped, because that would change a total silently.
  */
+#include "evidenced/base/array.h"
 #include "evidenced/domain/stages/screening_sequence.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/kept_images.h"
 #include "evidenced/synthesis/reports/stored/protocol.h"
 #include "evidenced/workflow/flow_cache.h"
 #include "evidenced/workflow/flow_profiles.h"
@@ -135,9 +137,11 @@ static void add_studies(struct walk *walk, struct evd_records batch) {
     struct evd_call *call = walk->call;
     struct evd_report *report = walk->report;
     struct evd_cut_studies studies = {.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_cut_study, batch.count)};
+    const bool is_of_inclusions = evd_report_is_of_inclusions(report);
     for (size_t i = 0; i < batch.count; i++) {
         const struct evd_study *stored = batch.items[i];
         if (stored->added_at > evd_stamp_ms(report->request.stamp)) break;
+        if (is_of_inclusions && !evd_study_may_be_in_results(call, report, stored)) continue;
         const struct evd_cut_study study = studies.items[studies.count++] = read_study(walk, stored);
         if (walk->flow.tally != NULL)
             evd_flow_walk_add_study(&walk->flow, stored, study.screened,
@@ -247,11 +251,21 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
     return walk.methods != NULL ? read_protocol(call, report) : evd_ok();
 }
 
+/* The methods, the checks, each form and both sides of a comparison all read these again. */
+static void keep_gold(struct evd_call *call) {
+    static const evd_collection kept[] = {EVD_IN_STUDY,        EVD_IN_GOLD_SNAPSHOT,
+                                          EVD_IN_FORM_SESSION, EVD_IN_FORM_SESSION_VERSION,
+                                          EVD_IN_FORM_VERSION, EVD_IN_FORM};
+    for (size_t i = 0; i < EVD_COUNT_OF(kept); i++)
+        evd_reader_keep_images(call, kept[i]);
+}
+
 struct evd_outcome evd_report_read(struct evd_call *call, struct evd_report_request request,
                                    struct evd_report **ret_report) {
     assert((request.parts & EVD_REPORT_CHECKS) == 0 || (request.parts & EVD_REPORT_RESULTS) == EVD_REPORT_RESULTS);
     bool is_long = request.parts != EVD_REPORT_COLUMNS;
     if (is_long) evd_reader_begin_long(call);
+    if (is_long) keep_gold(call);
     const struct evd_review_changes *changes = NULL;
     struct evd_flow_reads counted = {0};
     struct evd_outcome outcome = (request.parts & EVD_REPORT_CHANGES) != 0

@@ -1,4 +1,5 @@
 /* Which records a report must walk. Results need few, because screening excludes most. */
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/inclusion_scan.h"
 #include "synthesis/reports/reader/parts.h"
@@ -47,9 +48,19 @@ static bool may_have_lost_inclusion(struct evd_call *call, const struct evd_repo
     return is_lost;
 }
 
+bool evd_report_is_of_inclusions(const struct evd_report *report) {
+    return (report->request.parts & EVD_REPORT_INCLUDED_ONLY) != 0 && forms_need_inclusion(report);
+}
+
+bool evd_study_may_be_in_results(struct evd_call *call, const struct evd_report *report,
+                                 const struct evd_study *study) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    return study->origin != NULL || summary->forms.count > 0 || summary->tasks.count > 0 ||
+           is_included_at(call, report->workflow, study, report->request.stamp);
+}
+
 struct evd_copy_walk *evd_report_study_walk(struct evd_call *call, const struct evd_report *report) {
-    if ((report->request.parts & EVD_REPORT_INCLUDED_ONLY) == 0 || !forms_need_inclusion(report) ||
-        may_have_lost_inclusion(call, report))
+    if (!evd_report_is_of_inclusions(report) || may_have_lost_inclusion(call, report))
         return evd_copy_walk_new(call, EVD_COPY_OF_STUDIES, report->totals);
     struct evd_scan scan = evd_inclusion_scan(call);
     scan.limit = EVD_BATCH_RECORDS;
