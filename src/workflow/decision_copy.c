@@ -10,12 +10,20 @@
 /* Each vote of a study beyond PREFETCHED_VOTES costs its reader a store call. */
 enum { PREFETCHED_VOTES = 8, EXPECTED_DECISIONS = 16384 };
 
+/* Walks want decisions in nearly the same order. Following it saves the cache misses of a lookup in a large map. */
+struct kept_decision {
+    struct evd_decision *decision;
+    const struct kept_decision *next; /* in the walk that made the copy */
+};
+
 struct evd_decision_copy {
     struct evd_call *call;
     evd_uuid id, profile;
-    const struct evd_uuid_map *kept; /* struct evd_decision by id; NULL after a miss */
-    struct evd_cached_part *part;    /* NULL unless the copy is being made */
+    const struct evd_uuid_map *kept; /* struct kept_decision by id; NULL after a miss */
+    const struct kept_decision *expected;
+    struct evd_cached_part *part; /* NULL unless the copy is being made */
     struct evd_uuid_map *made;
+    struct kept_decision *last_made;
 };
 
 struct evd_decision_copy *evd_decision_copy_new(struct evd_call *call, evd_uuid walk, evd_uuid profile,
@@ -32,8 +40,17 @@ struct evd_decision_copy *evd_decision_copy_new(struct evd_call *call, evd_uuid 
     return copy;
 }
 
+static struct evd_decision *find_kept(struct evd_decision_copy *copy, evd_uuid id) {
+    if (copy->kept == NULL || evd_uuid_is_nil(id)) return NULL;
+    const struct kept_decision *kept = copy->expected;
+    if (kept == NULL || !evd_uuid_equal(kept->decision->base.id, id)) kept = evd_uuid_map_get(copy->kept, id);
+    if (kept == NULL) return NULL;
+    copy->expected = kept->next;
+    return kept->decision;
+}
+
 static void want(struct evd_decision_copy *copy, evd_uuid id, const struct evd_decision **slot) {
-    struct evd_decision *kept = copy->kept == NULL ? NULL : evd_uuid_map_get(copy->kept, id);
+    struct evd_decision *kept = find_kept(copy, id);
     if (kept != NULL) evd_reader_offer(copy->call, EVD_IN_DECISION, &kept->base);
     EVD_WANT(copy->call, DECISION, id, slot);
 }
@@ -41,7 +58,11 @@ static void want(struct evd_decision_copy *copy, evd_uuid id, const struct evd_d
 /* A copy that is cut short is still of use. */
 static void keep(struct evd_decision_copy *copy, const struct evd_decision *decision) {
     if (copy->part == NULL || !evd_cached_part_may_grow(copy->part)) return;
-    evd_uuid_map_put(copy->made, decision->base.id, evd_deep_copy(&evd_type_decision, decision, copy->made->arena));
+    struct kept_decision *kept = EVD_NEW(copy->made->arena, struct kept_decision);
+    kept->decision = evd_deep_copy(&evd_type_decision, decision, copy->made->arena);
+    evd_uuid_map_put(copy->made, decision->base.id, kept);
+    if (copy->last_made != NULL) copy->last_made->next = kept;
+    copy->last_made = kept;
 }
 
 void evd_decision_copy_prefetch(struct evd_decision_copy *copy, const struct evd_study *const *studies, size_t count) {
