@@ -28,6 +28,11 @@ struct outcome {
     struct outcome *next;
 };
 
+struct evd_summary_digests {
+    struct evd_sha256 shared;   /* all but the details of results */
+    struct evd_sha256 *results; /* parallel to the study's */
+};
+
 struct evd_data_digests {
     const struct evd_review_data *data;
     struct evd_sha256_running shared; /* all but the details of results */
@@ -142,22 +147,42 @@ static struct outcome *outcome_of(struct evd_data_digests *digests, struct evd_t
     return digests->outcomes = outcome;
 }
 
+const struct evd_summary_digests *evd_summary_digests_of(const struct evd_form_data *form,
+                                                         const struct evd_study_data *study, struct evd_arena *arena) {
+    struct evd_summary_digests *digests = EVD_NEW(arena, struct evd_summary_digests);
+    struct evd_sha256_running shared;
+    digests->results = EVD_NEW_ARRAY(arena, struct evd_sha256, study->result_count);
+    evd_sha256_begin(&shared);
+    for (size_t i = 0; i < study->arm_count; i++)
+        add_arm(&shared, form, study, study->arms[i]);
+    for (size_t i = 0; i < study->bias_count; i++)
+        add_appraisal(&shared, form, study->bias_rows[i]);
+    for (size_t i = 0; i < study->critical_count; i++)
+        add_appraisal(&shared, form, study->critical_rows[i]);
+    for (size_t i = 0; i < study->result_count; i++) {
+        const struct evd_study_result *result = &study->results[i];
+        struct evd_sha256_running own;
+        /* An analysis also says which other outcomes a study reports. */
+        evd_sha256_add(&shared, &result->outcome.key, sizeof result->outcome.key);
+        evd_sha256_add(&shared, &result->is_blank, sizeof result->is_blank);
+        evd_sha256_begin(&own);
+        add_result(&own, form, study, *result);
+        digests->results[i] = evd_sha256_so_far(&own);
+    }
+    digests->shared = evd_sha256_so_far(&shared);
+    return digests;
+}
+
 static void add_study(struct evd_data_digests *digests, const struct evd_form_data *form,
                       const struct evd_study_data *study) {
     struct evd_sha256_running *shared = &digests->shared;
     struct evd_study_data rest = *study;
-    for (size_t i = 0; i < study->arm_count; i++)
-        add_arm(shared, form, study, study->arms[i]);
-    for (size_t i = 0; i < study->bias_count; i++)
-        add_appraisal(shared, form, study->bias_rows[i]);
-    for (size_t i = 0; i < study->critical_count; i++)
-        add_appraisal(shared, form, study->critical_rows[i]);
-    for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
-        /* An analysis also says which other outcomes a study reports. */
-        evd_sha256_add(shared, &each->outcome.key, sizeof each->outcome.key);
-        evd_sha256_add(shared, &each->is_blank, sizeof each->is_blank);
-        add_result(&outcome_of(digests, each->outcome)->results, form, study, *each);
-    }
+    const struct evd_summary_digests *summary =
+        study->digests != NULL ? study->digests : evd_summary_digests_of(form, study, digests->by_key.arena);
+    evd_sha256_add(shared, &summary->shared, sizeof summary->shared);
+    for (size_t i = 0; i < study->result_count; i++)
+        evd_sha256_add(&outcome_of(digests, study->results[i].outcome)->results, &summary->results[i],
+                       sizeof summary->results[i]);
     take_text(shared, &rest.label);
     take_text(shared, &rest.new_since);
     add_traits(shared, study->traits, form->moderator_count);
@@ -172,6 +197,7 @@ static void add_study(struct evd_data_digests *digests, const struct evd_form_da
     rest.traits = NULL;
     rest.disputed = NULL;
     rest.typed_outcomes = NULL;
+    rest.digests = NULL;
     ADD(shared, rest);
 }
 

@@ -5,6 +5,7 @@
 #include "evidenced/domain/studies/chart.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/list.h"
+#include "evidenced/synthesis/domain/analysis/data_digest.h"
 #include "evidenced/synthesis/domain/analysis/sorted_names.h"
 #include "evidenced/synthesis/domain/analysis/study_summary.h"
 #include "evidenced/synthesis/domain/identity/printed.h"
@@ -568,6 +569,7 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
         copy_results(&copying);
         copy->traits = traits_of(&copying, &study->elements.items[0]);
     }
+    copy->digests = evd_summary_digests_of(copying.form, copy, arena);
     return copy;
 }
 

@@ -45,9 +45,8 @@ static struct evd_text kept(struct evd_checks *checks, struct evd_text name) {
 }
 
 static struct evd_compared_outcome *outcome_of(struct evd_comparison_checks *comparisons, struct evd_checks *checks,
-                                               struct evd_text name) {
+                                               struct evd_text name, evd_uuid key) {
     if (comparisons->first == NULL) evd_uuid_map_init(&comparisons->by_key, checks->arena, EXPECTED_NAMES);
-    const evd_uuid key = evd_result_name_id(EVD_MEASURE_OUTCOME, name, checks->scratch);
     struct evd_compared_outcome *outcome = evd_uuid_map_get(&comparisons->by_key, key);
     if (outcome != NULL) return outcome;
     outcome = EVD_NEW(checks->arena, struct evd_compared_outcome);
@@ -58,14 +57,14 @@ static struct evd_compared_outcome *outcome_of(struct evd_comparison_checks *com
     return comparisons->last = outcome;
 }
 
-static evd_uuid key_of(const struct addition *to, enum list list, struct evd_text text) {
-    return evd_made_id("comparedName", to->outcome->key, evd_result_name_id(EVD_MEASURE_ARM, text, to->checks->scratch),
-                       list);
+static evd_uuid key_of(const struct addition *to, enum list list, evd_uuid name_id) {
+    return evd_made_id("comparedName", to->outcome->key, name_id, list);
 }
 
-static void add_name(const struct addition *to, enum list list, struct evd_text text, evd_uuid subject) {
+static void add_name(const struct addition *to, enum list list, struct evd_text text, evd_uuid name_id,
+                     evd_uuid subject) {
     if (text.size_bytes == 0) return;
-    const evd_uuid key = key_of(to, list, text);
+    const evd_uuid key = key_of(to, list, name_id);
     struct name *name = evd_uuid_map_get(to->by_key, key);
     if (name != NULL && evd_uuid_equal(name->study, to->study) && evd_uuid_compare(subject, name->subject) < 0)
         name->subject = subject;
@@ -79,13 +78,21 @@ static void add_name(const struct addition *to, enum list list, struct evd_text 
 }
 
 static void add_direction(const struct addition *to, const struct evd_compared_effect *effect) {
-    const evd_uuid scale = evd_result_name_id(EVD_MEASURE_SCALE, effect->scale, to->checks->scratch);
-    if (effect->has_scale) add_name(to, SCALES, effect->scale, scale);
-    if (effect->has_scale && !effect->has_direction) add_name(to, UNDIRECTED, effect->scale, scale);
+    const evd_uuid name = effect->scale_name_id, scale = effect->scale_id;
+    if (effect->has_scale) add_name(to, SCALES, effect->scale, name, scale);
+    if (effect->has_scale && !effect->has_direction) add_name(to, UNDIRECTED, effect->scale, name, scale);
     if (!effect->has_direction) return;
-    add_name(to, effect->is_lower_better ? LOWER : HIGHER, effect->scale, scale);
-    if (evd_uuid_map_get(to->by_key, key_of(to, effect->is_lower_better ? HIGHER : LOWER, effect->scale)) != NULL)
-        add_name(to, CONTRADICTED, effect->scale, scale);
+    add_name(to, effect->is_lower_better ? LOWER : HIGHER, effect->scale, name, scale);
+    if (evd_uuid_map_get(to->by_key, key_of(to, effect->is_lower_better ? HIGHER : LOWER, name)) != NULL)
+        add_name(to, CONTRADICTED, effect->scale, name, scale);
+}
+
+static void set_name_ids(struct evd_compared_effect *effect, struct evd_arena *scratch) {
+    effect->outcome_id = evd_result_name_id(EVD_MEASURE_OUTCOME, effect->outcome, scratch);
+    effect->scale_id = evd_result_name_id(EVD_MEASURE_SCALE, effect->scale, scratch);
+    effect->scale_name_id = evd_result_name_id(EVD_MEASURE_ARM, effect->scale, scratch);
+    effect->treatment_id = evd_result_name_id(EVD_MEASURE_ARM, effect->treatment, scratch);
+    effect->comparator_id = evd_result_name_id(EVD_MEASURE_ARM, effect->comparator, scratch);
 }
 
 struct evd_compared_effect evd_compared_effect_of(const struct evd_analysed *analysed,
@@ -116,6 +123,7 @@ struct evd_compared_effect evd_compared_effect_of(const struct evd_analysed *ana
     compared.comparator_key = evd_subject_key(elements, &(struct evd_result_subject){.arm = other}, scratch);
     compared.has_unsorted_arm = !evd_analysed_is_sorted(analysed, study, result->subject.arm, scratch) ||
                                 (other.size_bytes > 0 && !evd_analysed_is_sorted(analysed, study, other, scratch));
+    set_name_ids(&compared, scratch);
     return compared;
 }
 
@@ -123,12 +131,12 @@ void evd_comparison_checks_add(struct evd_comparison_checks *comparisons, struct
                                const struct evd_compared_effect *effect) {
     const struct addition to = {.by_key = &comparisons->by_key,
                                 .checks = checks,
-                                .outcome = outcome_of(comparisons, checks, effect->outcome),
+                                .outcome = outcome_of(comparisons, checks, effect->outcome, effect->outcome_id),
                                 .study = study};
     add_direction(&to, effect);
     to.outcome->has_unsorted_arm |= effect->has_unsorted_arm && effect->treatment.size_bytes > 0;
-    add_name(&to, TREATMENTS, effect->treatment, effect->treatment_key);
-    add_name(&to, COMPARATORS, effect->comparator, effect->comparator_key);
+    add_name(&to, TREATMENTS, effect->treatment, effect->treatment_id, effect->treatment_key);
+    add_name(&to, COMPARATORS, effect->comparator, effect->comparator_id, effect->comparator_key);
 }
 
 /* The finding names one study for each name. `headings` has NULL for a list that is in order. */

@@ -4,6 +4,10 @@
 
 #include "evidenced/synthesis/domain/analysis/form_data.h"
 
+/** The digests of a study's arms, appraisals and results. A summary keeps them, so each report need not hash those. */
+const struct evd_summary_digests *evd_summary_digests_of(const struct evd_form_data *form,
+                                                         const struct evd_study_data *study, struct evd_arena *arena);
+
 /**
  * The digests of a review's complete data, in the arena. Borrows the data. Only this process can compare the digests.
  */

@@ -163,6 +163,8 @@ struct evd_study_data {
     bool is_corrected;      /* its final answers are not the first ones */
     int year;               /* of publication, or 0 */
     bool is_retracted;      /* any of its reports */
+    /* Of its arms, appraisals and results, which therefore must not change. May be NULL. */
+    const struct evd_summary_digests *digests;
 };
 
 struct evd_event_meaning {

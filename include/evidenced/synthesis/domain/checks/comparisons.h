@@ -15,6 +15,8 @@ struct evd_comparison_checks {
 struct evd_compared_effect {
     struct evd_text outcome, scale, treatment, comparator; /* an arm is empty if it is not compared */
     evd_uuid treatment_key, comparator_key;
+    /* The evd_result_name_id of each name. They are kept because every report needs them for every effect. */
+    evd_uuid outcome_id, scale_id, scale_name_id, treatment_id, comparator_id;
     bool has_scale, has_direction, is_lower_better;
     bool has_unsorted_arm;
 };
