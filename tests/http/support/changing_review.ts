@@ -46,7 +46,7 @@ export class ChangingReview {
   analysis = '';
   version = '';
   run = '';
-  /** Two counts, themes, a script and an outside result, each of the form's answers. */
+  /** Two counts and themes, and scripts and outside results of the form's answers and of the analysis. */
   readonly syntheses: string[] = [];
   readonly #trials: string[] = [];
   readonly #unscreened: string[] = [];
@@ -79,16 +79,20 @@ export class ChangingReview {
 
   async addSyntheses(): Promise<void> {
     const formId = this.review.form;
+    const ofAnalysis = ['rows', 'network'].map((name) => ({ export: name, analysisId: this.analysis }));
     const definitions = [
       { counts: { formId, rows: { questionId: 'children' }, display: 'table' } },
       { counts: { formId, rows: { questionId: 'arm' }, columns: { questionId: 'control' }, display: 'table' } },
       { themes: { formId, questionId: 'arm', themes: [], statements: [] } },
       { script: { inputs: [{ name: 'results', export: 'results', formId }] } },
       { outside: { source: { export: 'results', formId } } },
+      { script: { inputs: ofAnalysis.map((source) => ({ name: source.export, ...source })) } },
+      ...ofAnalysis.map((source) => ({ outside: { source } })),
     ];
     for (const [at, members] of definitions.entries())
       this.syntheses.push((await this.#post('syntheses', { definition: { name: `Synthesis ${at}`, ...members } })).id);
-    await this.#script().run({ 'scripts/model.R': 'fit <- 1\n' });
+    for (const script of [this.#script(), new OwnScript(this.review, this.syntheses[5]!)])
+      await script.run({ 'scripts/model.R': 'fit <- 1\n' });
   }
 
   #script = () => new OwnScript(this.review, this.syntheses[3]!);

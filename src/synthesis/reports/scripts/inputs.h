@@ -10,12 +10,12 @@ const char *evd_script_source_problem(const struct evd_report *report, evd_uuid 
                                       struct evd_arena *scratch);
 
 /**
- * In `scratch`. It also uses `spare` for a while, which must be another arena.
+ * In the attempt's arena, or borrowed from the report. It also uses `spare` for a while, which must be another arena.
  *
  * results    what was collected for an input of a form; NULL if the form has no included study
  */
-struct evd_input_table evd_script_input_read(const struct evd_report *report, const struct evd_script_input *input,
-                                             const struct evd_results_input *results, struct evd_arena *scratch,
-                                             struct evd_arena *spare);
+struct evd_input_table evd_script_input_read(struct evd_call *call, const struct evd_report *report,
+                                             const struct evd_script_input *input,
+                                             const struct evd_results_input *results, struct evd_arena *spare);
 
 #endif

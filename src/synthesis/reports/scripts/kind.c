@@ -175,9 +175,8 @@ static bool add_input(struct evd_synthesis_reading *reading, struct evd_text nam
     struct evd_input_table today = {.problem = "An input that it read was removed."};
     struct evd_run_content copy = {0};
     if (input != NULL)
-        today = evd_script_input_read(reading->report, input,
-                                      collected->results[input - collected->definition->inputs.items], scratch,
-                                      reading->arena);
+        today = evd_script_input_read(reading->call, reading->report, input,
+                                      collected->results[input - collected->definition->inputs.items], reading->arena);
     const bool is_whole = file == NULL || read_file(reading, file, &copy);
     const struct evd_input_data data = {.name = name,
                                         .today = today.problem == NULL ? &today.table : NULL,
