@@ -1,11 +1,15 @@
-// An import that is too large for a version.
+// Reviews that are too large for a version or an analysis.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fileOf } from './support/bulk.js';
 import { Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { times, word } from './support/file_samples.js';
+import { approve } from './support/gold.js';
 import { metric } from './support/locks.js';
+import { ask } from './support/outcome-form.js';
+import { flatten } from './support/results.js';
+import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 
 const ANSWERS = `answers=${encodeURIComponent(JSON.stringify([{ id: 'direction', value: 'lower' }]))}`;
@@ -47,4 +51,31 @@ test('a version whose lists of studies alone are too large is refused before the
     reads = (await recordsRead()) - before;
   }
   assert.ok(reads <= MOST_READS, `${reads} records were read`);
+});
+
+test('one study with more results than all analyses may read is refused by that limit', async (context) => {
+  const [SAVES, ARMS, POINTS] = [4, 13, 2000];
+  const daemon = await Daemon.start();
+  context.after(() => daemon.done());
+  const review = await Review.create(daemon);
+  const ofArm = [ask('control', 'boolean', 'arm'), ask('participants', 'integer', 'arm'), ask('se', 'series', 'arm')];
+  await review.addForm({ target: 1 }, [ask('arm', 'unit'), ...ofArm]);
+  await review.addStudies([{ title: 'Long series' }]);
+  const reviewer = await review.member('reviewer');
+  const se = Array.from({ length: POINTS }, (_, time) => ({ time: `${time}`, average: '1' }));
+  let baseVersion = null;
+  for (let save = 1; save <= SAVES; save++) {
+    const instances = Array.from({ length: ARMS }, (_, at) => ({
+      arm: `Arm ${save}-${at}`,
+      control: save === 1 && at === 0,
+      participants: 4,
+      se,
+    }));
+    const request = review.body({}, { answers: flatten({ arm: { instances } }), baseVersion, draft: null });
+    baseVersion = (await body(reviewer.post(`${review.session()}/${save < SAVES ? 'save' : 'complete'}`, request)))
+      .versionId;
+  }
+  await approve(review);
+  const { detail } = await review.admin.refused('SizeLimitExceeded', 'GET', `${review.path}/analysis-proposals`);
+  assert.match(detail, /100000 studies, arms and results/);
 });

@@ -569,7 +569,9 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
         copy_results(&copying);
         copy->traits = traits_of(&copying, &study->elements.items[0]);
     }
-    copy->digests = evd_summary_digests_of(copying.form, copy, arena);
+    /* A study beyond the limit has a count but no results. The whole data are then refused. */
+    if (copy->result_count <= EVD_MOST_ANALYSED_ITEMS)
+        copy->digests = evd_summary_digests_of(copying.form, copy, arena);
     return copy;
 }
 
