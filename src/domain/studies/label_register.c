@@ -278,19 +278,68 @@ struct evd_labelled_study evd_label_register_add(struct evd_label_register *labe
 }
 
 /*
+ * A record that no screening has included never changes the letter of one that is included. A plot reads only the
+ * included ones, and must give them the same letters as the manuscript. So such a record's claim yields to them.
+ */
+static bool yields(const struct evd_label_claim *claim, uint32_t included_end) {
+    return claim->rank > EVD_LABEL_SCREENED_IN && claim->wanted.number < included_end;
+}
+
+static bool is_yielded(const struct evd_namesakes *namesakes, const struct evd_taken_letter *taken,
+                       uint32_t included_end) {
+    for (const struct evd_label_claim *claim = namesakes->claims; claim != NULL; claim = claim->next)
+        if (compare_taken(&claim->wanted, taken) == 0) return yields(claim, included_end);
+    return false;
+}
+
+/* The number of the free letter that has `index` free ones before it. */
+static uint32_t free_number(const struct evd_namesakes *namesakes, uint32_t index, uint32_t included_end) {
+    uint32_t number = index, passed = UINT32_MAX;
+    for (size_t i = 0; i < namesakes->taken_count && namesakes->taken[i].number <= number; i++) {
+        const struct evd_taken_letter *taken = &namesakes->taken[i];
+        if (taken->number == passed || is_yielded(namesakes, taken, included_end)) continue;
+        passed = taken->number;
+        number++;
+    }
+    return number;
+}
+
+static uint32_t count_before(const struct evd_namesakes *namesakes, size_t end_rank) {
+    uint32_t count = 0;
+    for (size_t rank = 0; rank < end_rank; rank++)
+        count += namesakes->counts[rank];
+    return count;
+}
+
+/* The number after the last free letter that goes to an included study. */
+static uint32_t included_end_of(const struct evd_namesakes *namesakes) {
+    const uint32_t count = count_before(namesakes, EVD_LABEL_SCREENED_IN + 1);
+    return count == 0 ? 0 : free_number(namesakes, count - 1, UINT32_MAX) + 1;
+}
+
+/* Studies whose claims yield come after all others. */
+static struct evd_taken_letter letter_instead_of(const struct evd_label_claim *own,
+                                                 const struct evd_namesakes *namesakes, uint32_t included_end) {
+    uint32_t index = count_before(namesakes, EVD_LABEL_GONE + 1);
+    for (const struct evd_label_claim *claim = own->next; claim != NULL; claim = claim->next)
+        index += yields(claim, included_end);
+    return (struct evd_taken_letter){.number = free_number(namesakes, index, included_end), .is_lettered = true};
+}
+
+/*
  * The letter after the year in a study's label: the one that it has printed or claimed, or else the first free letter
  * after those of the namesakes that precede it.
  */
 static struct evd_taken_letter letter_of(const struct evd_labelled_study *study) {
     const struct evd_namesakes *namesakes = study->namesakes;
+    const struct evd_label_claim *claim = study->claim;
     if (study->printed != NULL) return *study->printed;
-    if (study->claim != NULL && !study->claim->is_lost) return study->claim->wanted;
-    uint32_t number = study->claim != NULL ? study->claim->order : study->order;
-    assert(number < namesakes->counts[study->rank]);
-    for (size_t rank = 0; rank < study->rank; rank++)
-        number += namesakes->counts[rank];
-    for (size_t i = 0; i < namesakes->taken_count && namesakes->taken[i].number <= number; i++)
-        number += i == 0 || namesakes->taken[i].number != namesakes->taken[i - 1].number;
+    const uint32_t included_end = included_end_of(namesakes);
+    if (claim != NULL && !claim->is_lost)
+        return yields(claim, included_end) ? letter_instead_of(claim, namesakes, included_end) : claim->wanted;
+    const uint32_t order = claim != NULL ? claim->order : study->order;
+    assert(order < namesakes->counts[study->rank]);
+    const uint32_t number = free_number(namesakes, count_before(namesakes, study->rank) + order, included_end);
     return (struct evd_taken_letter){.number = number, .is_lettered = number > 0 || namesakes->counts[study->rank] > 1};
 }
 

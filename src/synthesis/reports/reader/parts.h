@@ -22,10 +22,10 @@ void evd_study_labels_add(struct evd_study_labels *labels, struct evd_labelled_s
 /** Did the previous version of the review leave nothing to report about the study's screening? False without one. */
 bool evd_report_is_previous(const struct evd_report *report, evd_uuid study);
 
-/** Does the report need only the studies for which the next function is true? */
+/** Does the report need only the studies for which evd_study_may_be_in_results is true? */
 bool evd_report_is_of_inclusions(const struct evd_report *report);
 
-/** False for a record that no screening had included at the cut, unless it was imported as a study or has answers. */
+/** Had a screening included it at the cut? Also true if it may have gold, which earlier rules may have pooled. */
 bool evd_study_may_be_in_results(struct evd_call *call, const struct evd_report *report, const struct evd_study *study);
 
 /** The walk through the studies that the report needs, in the order they were added. */

@@ -54,8 +54,7 @@ bool evd_report_is_of_inclusions(const struct evd_report *report) {
 
 bool evd_study_may_be_in_results(struct evd_call *call, const struct evd_report *report,
                                  const struct evd_study *study) {
-    const struct evd_canonical_summary *summary = evd_summary_of(study);
-    return study->origin != NULL || summary->forms.count > 0 || summary->tasks.count > 0 ||
+    return evd_summary_of(study)->tasks.count > 0 ||
            is_included_at(call, report->workflow, study, report->request.stamp);
 }
 

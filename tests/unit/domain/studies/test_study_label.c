@@ -232,6 +232,48 @@ START_TEST(imported_and_moved_in_studies_never_share_a_label) {
 }
 END_TEST
 
+/* Every seventh combination of four namesakes. Those that are included get the same labels without the others. */
+START_TEST(a_record_that_is_not_included_changes_no_letter_of_one_that_is) {
+    static const char *const names[] = {"Lund 2020", "Lund 2020a", "Lund 2020b"};
+    enum { NAMES = EVD_COUNT_OF(names), RANKS = EVD_LABEL_GONE + 1, KINDS = NAMES * RANKS * 2, STEP = 7 };
+    begin();
+    expect_labels(
+        (const struct named_study[MOST_STUDIES]){{"Lund 2020", .expected = "Lund 2020a"},
+                                                 {"Lund 2020b", .rank = EVD_LABEL_OTHER, .expected = "Lund 2020c"},
+                                                 {"Lund 2020", .expected = "Lund 2020b"},
+                                                 {"Lund 2020e", .rank = EVD_LABEL_OTHER, .expected = "Lund 2020e"}});
+    for (unsigned combination = 0; combination < KINDS * KINDS * KINDS * KINDS; combination += STEP) {
+        const struct evd_arena_mark mark = evd_arena_mark(&arena);
+        struct evd_labelled_study all[MOST_STUDIES], included[MOST_STUDIES];
+        struct evd_label_register of_all, of_included;
+        size_t count = 0;
+        evd_label_register_init(&of_all, &(struct evd_printed_labels){0}, 1, &arena);
+        evd_label_register_init(&of_included, &(struct evd_printed_labels){0}, 1, &arena);
+        for (unsigned i = 0, rest = combination; i < MOST_STUDIES; i++, rest /= KINDS) {
+            all[i] = (struct evd_labelled_study){.label = evd_text_from(names[rest % NAMES]),
+                                                 .rank = rest / NAMES % RANKS,
+                                                 .is_imported = rest / NAMES / RANKS % 2,
+                                                 .tag = (uint8_t)i};
+            included[count] = all[i];
+            if (all[i].rank <= EVD_LABEL_SCREENED_IN) evd_study_label_count(&of_included, &included[count++], &arena);
+            evd_study_label_count(&of_all, &all[i], &arena);
+        }
+        evd_study_labels_make_unique(all, MOST_STUDIES, &arena);
+        evd_study_labels_make_unique(included, count, &arena);
+        bool is_right = true;
+        for (size_t i = 0; i < MOST_STUDIES; i++) {
+            for (size_t at = 0; at < i; at++)
+                is_right &= !evd_text_equal(all[at].label, all[i].label);
+            for (size_t at = 0; at < count; at++)
+                is_right &= included[at].tag != all[i].tag || evd_text_equal(included[at].label, all[i].label);
+        }
+        if (!is_right) ck_abort_msg("combination %u", combination);
+        evd_arena_rewind(&arena, mark);
+    }
+    end();
+}
+END_TEST
+
 START_TEST(a_label_that_an_earlier_release_printed_stays) {
     static const struct named_study cases[][MOST_STUDIES] = {
         {{"Lund 2020 left", .printed = "Lund 2020 left 2020", .expected = "Lund 2020 left 2020"},
@@ -253,4 +295,6 @@ EVD_TEST_MAIN("domain: study labels", a_label_is_the_first_surname_and_the_year,
               namesakes_are_lettered_and_studies_that_are_not_included_come_last,
               a_printed_label_stays_with_its_study_and_passes_to_no_other,
               a_study_that_was_moved_in_keeps_its_letter_and_its_words,
-              imported_and_moved_in_studies_never_share_a_label, a_label_that_an_earlier_release_printed_stays)
+              imported_and_moved_in_studies_never_share_a_label,
+              a_record_that_is_not_included_changes_no_letter_of_one_that_is,
+              a_label_that_an_earlier_release_printed_stays)
