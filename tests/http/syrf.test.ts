@@ -374,6 +374,11 @@ test('findings, reasons, left-out.csv and changes call the subjects what the pro
     assert.match(await read(path), /The number of participants is missing/, path);
     assert.deepEqual(sentencesWith('animal', await read(path)), [], path);
   }
+
+  await restate(review, { subjects: 'other', subjectsName: 'schools' });
+  const later = await body(review.admin.post(`${review.path}/versions`, { name: 'Second' }));
+  await redefine(review, id, { rowCorrelation: '0.4' });
+  assert.match(await read(`/versions/${later.id}/changes`), /share schools/);
 });
 
 for (const [code, sentence] of [

@@ -37,7 +37,8 @@ static bool needs_rereading(struct evd_call *call, const struct edit *edit) {
     if (evd_text_is_blank(text) || !evd_text_equal(text, script->text)) return false;
     if (before == NULL) return stored->outside->estimate != NULL || !evd_uuid_is_nil(stored->outside->figure);
     if (before->needs_rereading || evd_runs_equal(before->run, script->run)) return before->needs_rereading;
-    const struct evd_run_comparison comparison = evd_stored_runs_compare(call, before->run, script->run);
+    const struct evd_run_comparison comparison =
+        evd_stored_runs_compare(call, before->run, script->run, (struct evd_review_scope){0});
     return evd_run_comparison_changes_results(&comparison);
 }
 

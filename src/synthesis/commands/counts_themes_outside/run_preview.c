@@ -4,12 +4,14 @@
 #include "evidenced/synthesis/domain/scripts/definition.h"
 #include "evidenced/synthesis/migrations/readers/outside_results.h"
 #include "evidenced/synthesis/reports/scripts/run.h"
+#include "evidenced/synthesis/reports/stored/protocol.h"
 #include "evidenced/synthesis/reports/stored/synthesis_set.h"
 
 struct run_preview {
     const struct evd_synthesis_set *set; /* NULL: it is damaged */
     bool is_of_script;
     struct evd_errors errors;
+    struct evd_outcome outcome; /* of reading the protocol, which names the subjects */
     struct evd_run_comparison comparison;
 };
 
@@ -29,14 +31,19 @@ static void preview_read(struct evd_call *call) {
     if (script == NULL) return;
     evd_run_paths_check(&run, "/files", &preview->errors);
     if (preview->errors.total == 0) evd_run_files_check(call, &run, script, "/files", &preview->errors);
-    if (preview->errors.total == 0) preview->comparison = evd_stored_runs_compare(call, script->run, &run);
+    if (preview->errors.total > 0) return;
+    struct evd_protocol protocol;
+    preview->outcome = evd_protocol_read(call, UINT64_MAX, EVD_PROTOCOL_STATEMENTS, &protocol);
+    if (preview->outcome.code != EVD_OK) return;
+    preview->comparison = evd_stored_runs_compare(call, script->run, &run,
+                                                  evd_review_scope_of(protocol.statements, evd_call_arena(call)));
 }
 
 static struct evd_outcome preview_refuse(struct evd_call *call) {
     const struct run_preview *preview = call->state;
     if (preview->set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     if (!preview->is_of_script) return evd_not_found("This project has no such script.");
-    return evd_errors_outcome(&preview->errors);
+    return preview->outcome.code != EVD_OK ? preview->outcome : evd_errors_outcome(&preview->errors);
 }
 
 static void preview_derive(struct evd_call *call) {

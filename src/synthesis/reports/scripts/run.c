@@ -66,7 +66,7 @@ static struct evd_run_summary summary_of(struct evd_call *call, const struct evd
 }
 
 struct evd_run_comparison evd_stored_runs_compare(struct evd_call *call, const struct evd_script_run *before,
-                                                  const struct evd_script_run *after) {
+                                                  const struct evd_script_run *after, struct evd_review_scope scope) {
     const struct evd_run_summary earlier = summary_of(call, before), later = summary_of(call, after);
-    return evd_runs_compare(&earlier, &later, (struct evd_review_scope){0}, evd_call_arena(call));
+    return evd_runs_compare(&earlier, &later, scope, evd_call_arena(call));
 }

@@ -14,7 +14,7 @@ static bool lacks_scope(const struct evd_protocol_entry *entry) {
            entry->statements->subjects.value == 0;
 }
 
-struct evd_review_scope evd_protocol_entry_scope(const struct evd_protocol_entry *entry) {
+static struct evd_review_scope scope_of(const struct evd_protocol_entry *entry) {
     if (entry == NULL || entry->statements == NULL) return (struct evd_review_scope){0};
     return (struct evd_review_scope){.kind = entry->statements->kind.value,
                                      .subjects = entry->statements->subjects.value};
@@ -41,7 +41,7 @@ const struct evd_protocol_entry *evd_protocol_entry_read_scope(struct evd_call *
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++)
         if (!lacks_scope(earlier[i]))
-            return evd_protocol_entry_inherit(entry, evd_protocol_entry_scope(earlier[i]), evd_call_arena(call));
+            return evd_protocol_entry_inherit(entry, scope_of(earlier[i]), evd_call_arena(call));
     return entry;
 }
 

@@ -73,6 +73,11 @@ static struct evd_protocol_change compare(const struct history *history, const v
     return evd_outcomes_change(before, after, history->name, parts, arena);
 }
 
+static struct evd_review_scope named_scope_of(const struct evd_protocol_entry *entry, struct evd_arena *arena) {
+    return entry == NULL || entry->statements == NULL ? (struct evd_review_scope){0}
+                                                      : evd_review_scope_of(entry->statements, arena);
+}
+
 static const void *scoped(const struct source *source, const void *version, struct evd_arena *arena) {
     if (source->history.in != EVD_IN_PROTOCOL_ENTRY) return version;
     return evd_protocol_entry_inherit(version, source->scope, arena);
@@ -154,7 +159,7 @@ static void add_edits(struct changes *changes, const struct history *history, in
     const struct source source = {.history = *history, .seq = seq, .scope = changes->scope};
     before = scoped(&source, before, evd_call_arena(changes->reading->call));
     after = scoped(&source, after, evd_call_arena(changes->reading->call));
-    if (history->in == EVD_IN_PROTOCOL_ENTRY) changes->scope = evd_protocol_entry_scope(after);
+    if (history->in == EVD_IN_PROTOCOL_ENTRY) changes->scope = named_scope_of(after, changes->reading->kept);
     if (history->in == EVD_IN_ANALYSIS_PLAN)
         add_plan_edits(changes, &source, before == NULL ? &no_plan : before, after);
     else

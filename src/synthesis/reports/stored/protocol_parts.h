@@ -38,8 +38,6 @@ struct evd_protocol_mark evd_protocol_read_mark(struct evd_protocol_reading *rea
 /** Add the latest entries of the mark, after evd_protocol_read_mark. */
 void evd_protocol_read_mark_events(struct evd_protocol_reading *reading, struct evd_protocol_history *history);
 
-struct evd_review_scope evd_protocol_entry_scope(const struct evd_protocol_entry *entry);
-
 /** As evd_protocol_entry_read_scope, where the earlier scope is known. */
 const struct evd_protocol_entry *evd_protocol_entry_inherit(const struct evd_protocol_entry *entry,
                                                             struct evd_review_scope earlier, struct evd_arena *arena);

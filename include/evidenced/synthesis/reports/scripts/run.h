@@ -4,6 +4,7 @@
 
 #include "evidenced/runtime/call.h"
 #include "evidenced/synthesis/domain/scripts/values.h"
+#include "evidenced/synthesis/domain/wording/review_words.h"
 
 /* The path of a file in a run. */
 extern const struct evd_parameter evd_parameter_run_path;
@@ -21,6 +22,6 @@ void evd_run_files_check(struct evd_call *call, const struct evd_script_run *run
 
 /** The values and files of two runs, compared. Accepts NULL. A run whose values.csv is unreadable has no values. */
 struct evd_run_comparison evd_stored_runs_compare(struct evd_call *call, const struct evd_script_run *before,
-                                                  const struct evd_script_run *after);
+                                                  const struct evd_script_run *after, struct evd_review_scope scope);
 
 #endif
