@@ -608,7 +608,6 @@ struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_
 
 struct evd_flow *evd_flow_with_pooled(const struct evd_flow *flow, struct evd_uuids studies, struct evd_uuids reports,
                                       struct evd_text *entries, struct evd_arena *arena) {
-    const struct evd_uuids pooled[] = {studies, reports};
     struct evd_flow *copy = evd_arena_copy(arena, flow, sizeof *flow);
     struct evd_buffer all;
     assert(flow->counts.items[EVD_FLOW_POOLED_STUDIES].is_unknown);
@@ -617,7 +616,7 @@ struct evd_flow *evd_flow_with_pooled(const struct evd_flow *flow, struct evd_uu
                     entries->size_bytes + (studies.count + reports.count + 1) * sizeof(struct evd_flow_entry));
     evd_buffer_add_text(&all, *entries);
     for (enum evd_flow_key key = EVD_FLOW_POOLED_STUDIES; key <= EVD_FLOW_POOLED_REPORTS; key++) {
-        const struct evd_uuids ids = pooled[key - EVD_FLOW_POOLED_STUDIES];
+        const struct evd_uuids ids = key == EVD_FLOW_POOLED_STUDIES ? studies : reports;
         struct evd_flow_count *count = &copy->counts.items[key];
         if (!count->is_unknown) continue;
         count->is_unknown = false;

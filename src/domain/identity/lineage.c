@@ -9,6 +9,8 @@
 #include "migrations/readers/old_arms.h"
 #include "migrations/readers/old_names.h"
 
+#include <assert.h>
+
 enum { MOST_ARM_LABELS = 20 };
 
 static struct evd_uuid_map index_by_context(const struct evd_lineage *lineage, struct evd_arena *arena) {
@@ -167,6 +169,7 @@ static void inherit_arm(const struct succession *succession, size_t at, int64_t 
     struct evd_gold_instance *instance = &succession->next->instances[at];
     const struct evd_gold_instance *ancestor = succession->ancestors[at];
     const struct evd_instance_facts *facts = &succession->next->facts[at], *was = facts_before(succession, at);
+    assert(was != NULL); /* the caller found an ancestor */
     if (!facts->is_arm || !was->is_arm || was->arm_name.size_bytes == 0 || facts->arm_name.size_bytes == 0) return;
     if (evd_uuid_equal(facts->arm_name_key, was->arm_name_key)) {
         instance->arm_labels = ancestor->arm_labels;

@@ -34,7 +34,7 @@ static double log_choose(int64_t n, int64_t k) {
 static double lower_tail(int64_t hits, int64_t misses, int64_t draws, int64_t k) {
     if (k < 0 || draws - k > misses) return 0;
     double term = exp(log_choose(hits, k) + log_choose(misses, draws - k) - log_choose(hits + misses, draws)), sum = 0;
-    for (; term > sum * DBL_EPSILON; k--) {
+    for (; k >= 0 && term > sum * DBL_EPSILON; k--) {
         sum += term;
         term *= (double)(k * (misses - draws + k)) / (double)((hits - k + 1) * (draws - k + 1));
     }

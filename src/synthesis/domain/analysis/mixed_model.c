@@ -11,6 +11,11 @@
 #include <assert.h>
 #include <math.h>
 
+#ifndef __clang__ /* GCC's analyzer forgets `column_count` between the loop that fills a vector and one that reads it. \
+                   */
+#pragma GCC diagnostic ignored "-Wanalyzer-use-of-uninitialized-value"
+#endif
+
 /* What must remain of a column's sum of squares once the earlier columns are taken out. */
 static const double INDEPENDENT = 1e-10, SOLVABLE = 1e-15;
 
