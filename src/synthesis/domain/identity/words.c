@@ -31,7 +31,7 @@ static struct evd_uuid_map agreeing_names(const struct evd_glossary *glossary, s
         const evd_uuid key = evd_name_key(ids.items[i].name, arena);
         if (entry != NULL &&
             (evd_entry_was_called(entry, key) || evd_uuid_equal(key, evd_name_key(entry->label, arena))))
-            evd_uuid_map_put(&names, key, names.table);
+            evd_uuid_map_add(&names, key);
     }
     return names;
 }
@@ -52,7 +52,7 @@ struct evd_words evd_words_of(const struct evd_glossary *glossary, struct evd_na
         const evd_uuid key = evd_name_key(ids.items[i].name, arena);
         if (at_ms == EVD_REQUESTED && !has(&agreed, key)) continue;
         evd_uuid_map_put(&words.given, key_in(entry->scope, key), evd_arena_copy(arena, &entry->id, sizeof entry->id));
-        evd_uuid_map_put(&words.known, key, words.known.table);
+        evd_uuid_map_add(&words.known, key);
     }
     return words;
 }

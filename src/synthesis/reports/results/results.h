@@ -54,8 +54,8 @@ static inline void evd_results_write_flag(struct evd_results_page *page, bool is
 }
 
 /**
- * Start a file whose first four members are set. NotFound if the form's questions do not measure what the format
- * needs; SizeLimitExceeded, with its text in `scratch`.
+ * Start a file whose `format`, `form`, `arena` and `scope` are set. NotFound if the form's questions do not measure
+ * what the format needs; SizeLimitExceeded, with its text in `scratch`.
  */
 struct evd_outcome evd_results_begin(struct evd_results *results, struct evd_arena *scratch);
 

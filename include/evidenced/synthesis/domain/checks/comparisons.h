@@ -16,7 +16,8 @@ struct evd_compared_effect {
     struct evd_text outcome, scale, treatment, comparator; /* an arm is empty if it is not compared */
     evd_uuid treatment_key, comparator_key;
     /* The evd_result_name_id of each name. They are kept because every report needs them for every effect. */
-    evd_uuid outcome_id, scale_id, scale_name_id, treatment_id, comparator_id;
+    evd_uuid outcome_id, scale_id, treatment_id, comparator_id;
+    evd_uuid scale_name_id; /* of the scale read as an arm's name, which is how listed names are told apart */
     bool has_scale, has_direction, is_lower_better;
     bool has_unsorted_arm;
 };
