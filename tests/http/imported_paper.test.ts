@@ -96,6 +96,17 @@ test('the methods claim a leave-one-out analysis only if the manuscript has its 
   }
 });
 
+test('the whole manuscript numbers its figures in the order of their first citation', async () => {
+  const { review } = await importFile(daemon, plotsOf({ ...ROWS, Roy: [9, 22] }, 'Death', 'Stroke'));
+  const { text } = await review.admin.get(`${review.path}/exports/manuscript.md`);
+  const cited = [...new Set([...text.matchAll(/Figure (\d+)/g)].map(([, number]) => Number(number)))];
+  assert.match(text, /shows the leave-one-out analysis/);
+  assert.deepEqual(
+    cited,
+    cited.map((_, at) => at + 1),
+  );
+});
+
 test('trials without events are no copy of each other', async () => {
   const { reasons, paper } = await withoutCopy({ Lee: [0, 0], Kim: [0, 0] });
   assert.deepEqual(reasons, ['noAnalysis', 'noAnalysis']);

@@ -104,7 +104,8 @@ test('an analysis is reported with the numbers of its result, and shared methods
   );
   assert.match(textOf(manuscript, 'reporting-bias'), /\n2: Sound \| 9 \| 0 \| 1 \| Not done\n/);
 
-  const forest = manuscript.sections.find(({ analysisId }) => analysisId === main)!.blocks.at(-1)!.figure!;
+  const { blocks } = manuscript.sections.find(({ analysisId }) => analysisId === main)!;
+  const forest = blocks.find(({ figure }) => figure?.analysisId === main)!.figure!;
   assert.deepEqual(
     forest.rowStudyIds,
     rows.map(({ studyId }) => studyId),

@@ -167,10 +167,11 @@ void evd_analysis_write_section(const struct evd_written_analyses *analyses, siz
                            evd_prose_count(builder, analysis->open_findings, "open problem", "open problems"));
     add_regression(analysis, builder);
     evd_subgroup_table_write_own(*analyses, at, builder);
-    evd_builder_begin_supplement(builder);
-    add_leave_one_out(analysis, builder);
-    add_row_numbers(analysis, builder);
-    if (analysis->role == EVD_ANALYSIS_MAIN) evd_builder_end_supplement(builder);
+    /* Figures are numbered as they are written, so they follow the order of their citations. */
     if (plotted_for(analysis) == analysis) evd_analysis_write_plot(analysis, EVD_FIGURE_FOREST, builder);
     evd_analysis_write_plot(analysis, EVD_FIGURE_BUBBLE, builder);
+    evd_builder_begin_supplement(builder);
+    add_row_numbers(analysis, builder);
+    add_leave_one_out(analysis, builder);
+    if (analysis->role == EVD_ANALYSIS_MAIN) evd_builder_end_supplement(builder);
 }
