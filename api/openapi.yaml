@@ -39050,7 +39050,7 @@ components:
         nameHasNumber:
           type: boolean
           description: The name begins with `number` and a space, as an import from RevMan or a release up to 0.9.0 stored it. The
-            manuscript prints that number once. Any other name is printed whole.
+            manuscript prints that number once. Any other name is printed whole, as is one that was changed since.
         importedExclusions:
           type: array
           maxItems: 1000
@@ -69055,7 +69055,7 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: Another number, as in CreateAnalysis. If omitted or null, the analysis keeps its own. With `nameHasNumber`,
-            changing or clearing it also removes the old one from the start of the name. Before the upgrade's
+            changing or clearing it also removes the old one from the start of an unchanged name. Before the upgrade's
             activation, both are `Refused`.
       additionalProperties: false
     UpdateGradeTableRequest:

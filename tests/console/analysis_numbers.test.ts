@@ -24,9 +24,13 @@ story('an imported analysis is renamed, renumbered and copied, and never shows t
   await number.fill('2.1');
   await save();
   await sees(page, '“2.1 Stroke” already has the number 2.1.');
+  await number.and(page.locator(':focus[aria-invalid=true]')).waitFor({ timeout: 5000 });
   await number.fill('10.1');
   await save();
   await sees(list, /2\.1 Stroke.*10\.1 2\.5 Gy/s);
+  const heading = page.locator('.analysis h2').first();
+  await sees(heading, /^10\.1 2\.5 Gy/);
+  await audit(page, 'analysis-numbered');
 
   await edit();
   await number.fill('');
@@ -34,7 +38,7 @@ story('an imported analysis is renamed, renumbered and copied, and never shows t
   await list.getByRole('link', { name: /^2\.5 Gy/ }).waitFor();
 
   await list.getByRole('link', { name: /^2\.1 Stroke/ }).click();
-  await sees(page.locator('.analysis h2').first(), 'Stroke');
+  await sees(heading, /^2\.1 Stroke/);
   await click(page, 'More › Copy');
   assert.deepEqual([await name.inputValue(), await number.inputValue()], ['Stroke (copy)', '']);
 });

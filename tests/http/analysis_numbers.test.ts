@@ -42,7 +42,7 @@ test('analyses print their numbers in order, and their names whole', async (cont
   await body(create('1.10 Gy', { number: '1.10' }));
   const { id } = await body(create('2.5 Gy against sham', { number: '1.2' }));
   await body(update(id, { number: null }));
-  await body(update(death, {}, '1.1 Mortality'));
+  await body(update(death, {}, 'Mortality'));
   assert.deepEqual(await headings(), [
     'Analysis 1.1. Mortality',
     'Analysis 1.2. 2.5 Gy against sham',
@@ -77,6 +77,23 @@ test('analyses print their numbers in order, and their names whole', async (cont
   const sources = [...page.matchAll(/<h3 id="rows_\d+">.*?Analysis ([\d.]+)\./g)].map(([, number]) => number);
   assert.deepEqual(sources, ['1.10', '2.5', '4.1', '5.1', '5.2']);
   await verified(review);
+});
+
+test('a new name is kept whole, even if it begins like the number', async (context) => {
+  const { death, update, headings } = await imported(context);
+  await body(update(death, {}, '1.1 mg against placebo'));
+  await body(update(death, { number: '1.5' }));
+  assert.deepEqual(await headings(), ['Analysis 1.5. 1.1 mg against placebo', 'Analysis 2.1. Stroke']);
+});
+
+test('the changes since a version show each number once', async (context) => {
+  const { review, death, create, update } = await imported(context);
+  const { id } = await body(review.admin.post(`${review.path}/versions`, { name: 'First' }));
+  await body(update(death, { number: '1.5' }));
+  await body(create('Pain'));
+  const changes = await body(review.admin.get(`${review.path}/versions/${id}/changes`));
+  const names = changes.analyses.map(({ name }: Schemas['AnalysisChange']) => name);
+  assert.deepEqual(names.sort(), ['1.5 Death', '2.1 Stroke', 'Pain']);
 });
 
 test('a number that is malformed, taken or also cleared is refused with its cause', async (context) => {

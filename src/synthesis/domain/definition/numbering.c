@@ -80,11 +80,17 @@ struct evd_text evd_title_without_number(struct evd_text title, struct evd_text 
 
 struct evd_numbered_name evd_numbered_name_of(const struct evd_analysis *stored, struct evd_text number,
                                               struct evd_text name) {
-    if (stored == NULL || !stored->name_has_number || !begins_with_number(name, stored->number))
+    if (stored == NULL || !stored->name_has_number || !evd_text_equal(name, stored->definition->name))
         return (struct evd_numbered_name){.number = number, .name = name};
     if (evd_text_equal(number, stored->number))
         return (struct evd_numbered_name){.number = number, .name = name, .name_has_number = true};
     return (struct evd_numbered_name){.number = number, .name = evd_title_without_number(name, stored->number)};
+}
+
+struct evd_text evd_analysis_numbered_title(const struct evd_analysis *analysis, struct evd_text title,
+                                            struct evd_arena *arena) {
+    if (analysis->number.size_bytes == 0 || analysis->name_has_number) return title;
+    return evd_text_print(arena, EVD_TEXT_FMT " " EVD_TEXT_FMT, EVD_TEXT_ARG(analysis->number), EVD_TEXT_ARG(title));
 }
 
 static struct evd_text text_at(const char *bytes) {

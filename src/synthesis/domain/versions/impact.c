@@ -2,6 +2,7 @@
 
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/time_words.h"
+#include "evidenced/synthesis/domain/definition/numbering.h"
 #include "evidenced/synthesis/domain/versions/retracted_pooling.h"
 #include "evidenced/synthesis/domain/versions/totals.h"
 
@@ -19,7 +20,8 @@ struct evd_impact_basis evd_impact_basis_of(const struct evd_analysis *analysis,
                                             struct evd_arena *scratch) {
     struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, plan, data, scratch);
     struct evd_pooled_totals *totals = totals_of(pooling, arena, scratch);
-    const struct evd_text name = evd_finding_name(analysis->definition->name, pooling, EVD_TEXT(""), scratch);
+    const struct evd_text name = evd_analysis_numbered_title(
+        analysis, evd_finding_name(analysis->definition->name, pooling, EVD_TEXT(""), scratch), scratch);
     return (struct evd_impact_basis){.plan = plan,
                                      .data = data,
                                      .pooling = pooling,

@@ -4,6 +4,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "evidenced/synthesis/domain/analysis/time_words.h"
+#include "evidenced/synthesis/domain/definition/numbering.h"
 #include "evidenced/synthesis/domain/identity/printed.h"
 #include "evidenced/synthesis/domain/versions/totals.h"
 #include "evidenced/synthesis/domain/wording/effects.h"
@@ -45,7 +46,8 @@ static struct stop stop_of(const struct evd_analysis *analysis, struct evd_revie
                            struct evd_arena *scratch) {
     struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, state.plan, state.data, scratch);
     evd_pooling_show_numbers(pooling, scratch);
-    const struct evd_text name = evd_finding_name(analysis->definition->name, pooling, EVD_TEXT(""), scratch);
+    const struct evd_text name = evd_analysis_numbered_title(
+        analysis, evd_finding_name(analysis->definition->name, pooling, EVD_TEXT(""), scratch), scratch);
     struct stop stop = stop_at(&pooling->view, evd_meta_format_of(&pooling->meta, scratch), arena);
     stop.statistics = evd_reported_statistics_of(&pooling->meta, scratch);
     stop.better = pooling->better;

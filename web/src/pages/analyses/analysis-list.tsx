@@ -10,13 +10,14 @@ import { groupBy } from '../../rules/tree';
 import { Icon } from '../../ui/icon';
 import { SideLink } from '../../ui/side-link';
 import type { Analysis } from './definition';
-import { inNumberOrder, numberedName } from './numbering';
+import { NumberedTitle } from './numbered-title';
+import { inNumberOrder } from './numbering';
 import { ROLE_NAMES, roleOf } from './role';
 import { ScriptLink } from './scripts/script-link';
 import type { Synthesis } from './syntheses/kind';
 import { isScript, kindOf } from './syntheses/kinds';
 import { useSynthesisNames } from './syntheses/use-names';
-import { comparisonText } from './wording';
+import { comparisonText, nameText } from './wording';
 
 type Props = { list: Schemas['AnalysisList']; syntheses: Synthesis[]; conclusions: Conclusion[]; shown?: string };
 
@@ -44,7 +45,8 @@ export function AnalysisList({ list: { items, sorting }, syntheses, conclusions,
     return (
       <a key={id} class="item" href={link('analyses', id)} aria-current={id === shown && 'page'}>
         <span class="grow">
-          {numberedName(analysis)} <small>{details.filter(Boolean).join(' · ')}</small>
+          <NumberedTitle analysis={analysis} title={nameText(definition)} />{' '}
+          <small>{details.filter(Boolean).join(' · ')}</small>
         </span>
         {conclusion && <Diamond row={conclusion} />}
       </a>

@@ -1,16 +1,13 @@
 // An analysis's number in the paper, such as 1.2. Pure.
 import type { Analysis } from './definition';
-import { nameText } from './wording';
 
-/** The "1.2 " with which an imported analysis's name begins. Empty for any other, whatever its name. */
-export const numberInName = ({ number, nameHasNumber }: Analysis) => (nameHasNumber ? `${number} ` : '');
+/** A title that was made from the analysis's name, without the number that an import put at its start. */
+export const withoutNumber = ({ number, nameHasNumber }: Analysis, title: string) =>
+  nameHasNumber && title.startsWith(`${number} `) ? title.slice(`${number} `.length) : title;
 
-export const withoutPrefix = (name: string, prefix: string) =>
-  name.startsWith(prefix) ? name.slice(prefix.length) : name;
-
-/** As nameText, after the analysis's number if it has one. */
-export const numberedName = ({ number, nameHasNumber, definition }: Analysis) =>
-  number && !nameHasNumber ? `${number} ${nameText(definition)}` : nameText(definition);
+/** What the editor shows of a name. Only the stored one can hold the number: any other is the person's own text. */
+export const editedName = (name: string, base?: Analysis) =>
+  name === base?.definition.name ? withoutNumber(base, name) : name;
 
 /** 1.2 comes before 1.10. Analyses without a number come last, in their given order. */
 export const inNumberOrder = (analyses: Analysis[]) =>

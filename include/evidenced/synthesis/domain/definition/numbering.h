@@ -27,6 +27,10 @@ void evd_analysis_number_check(struct evd_text number, const struct evd_analysis
 /** "Pain" for the title "1.2 Pain" and the number "1.2". Only for an analysis with `name_has_number`. Borrows. */
 struct evd_text evd_title_without_number(struct evd_text title, struct evd_text number);
 
+/** A title that was made from the analysis's name, with its number once at the start. Borrows, or is in the arena. */
+struct evd_text evd_analysis_numbered_title(const struct evd_analysis *analysis, struct evd_text title,
+                                            struct evd_arena *arena);
+
 struct evd_numbered_name {
     struct evd_text number, name;
     bool name_has_number;
@@ -35,8 +39,8 @@ struct evd_numbered_name {
 /**
  * What to store for an analysis that is given this number and name. Borrows from the arguments.
  *
- * The name is stored as it is, with one exception. If it still begins with the number that an import put there, and the
- * analysis gets another number or none, the old one is removed: plots would go on printing it.
+ * A changed name is only text, however it begins. An unchanged one keeps the number that an import put there, unless
+ * the analysis gets another number or none. The old one is then removed: plots would go on printing it.
  *
  * stored   NULL for a new analysis
  * number   empty for none

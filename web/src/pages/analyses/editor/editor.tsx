@@ -22,7 +22,7 @@ import {
   type Definition,
 } from '../definition';
 import { NoData } from '../proposals/no-data';
-import { numberInName, withoutPrefix } from '../numbering';
+import { editedName } from '../numbering';
 import { explainStale } from '../../../api/failure';
 import { ChangedNote } from './changed-note';
 import { ComparisonFields } from './comparison-fields';
@@ -40,8 +40,7 @@ type Draft = { base?: Analysis; input: Definition; number?: string };
 
 function firstDraft({ source, isCopy, list, survey }: Props, stored?: Analysis): Draft | undefined {
   const input = stored && withSortedNames(stored.definition, survey.outcomeSorting);
-  if (input && isCopy)
-    return { input: { ...input, name: `${withoutPrefix(input.name, numberInName(stored))} (copy)` } };
+  if (input && isCopy) return { input: { ...input, name: `${editedName(input.name, stored)} (copy)` } };
   if (source) return input && { base: stored, input };
   const form = survey.forms.find(({ outcomes }) => outcomes.length > 0);
   if (!form) return undefined;
@@ -86,7 +85,6 @@ export function Editor(props: Props) {
   if (!draft)
     return source ? <Note tone="warn">This analysis no longer exists.</Note> : <NoData forms={survey.forms} />;
   const { base, input, number = base?.number ?? '' } = draft;
-  const prefix = base ? numberInName(base) : '';
   const definition = applicable(input);
   const suggested = !source && survey.arms.some((arm) => arm.new) ? survey.sorting : undefined;
   const onChange = (change: Partial<Definition>) =>
@@ -126,7 +124,7 @@ export function Editor(props: Props) {
             '/analyses',
             {},
             {
-              definition: { ...sent, name: withoutPrefix(sent.name, prefix) },
+              definition: { ...sent, name: editedName(sent.name, base) },
               number: typed,
               clear: declined,
               sorting: suggested,
@@ -142,9 +140,9 @@ export function Editor(props: Props) {
       <fieldset disabled={action.busy}>
         <Card>
           <NameFields
-            name={definition.name}
-            prefix={prefix}
+            name={editedName(definition.name, base)}
             number={number}
+            error={action.error}
             onName={(name) => onChange({ name })}
             onNumber={(next) => setUnsent({ ...draft, number: next })}
           />

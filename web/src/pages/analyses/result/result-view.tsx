@@ -10,6 +10,7 @@ import { Icon } from '../../../ui/icon';
 import type { Conclusion } from '../../../rules/conclusions';
 import type { Sorting } from '../sorting/sorting';
 import type { Analysis } from '../definition';
+import { NumberedTitle } from '../numbered-title';
 import { explainStale } from '../../../api/failure';
 import { MeaningQuestion } from '../meaning/meaning-question';
 import { StudyLists } from '../studies/study-lists';
@@ -63,7 +64,9 @@ export function ResultView({ analysis, sorting, conclusions, checks, children }:
     <>
       <section class="stack analysis">
         <div class="row tight">
-          <h2 class="eyebrow grow">{title}</h2>
+          <h2 class="eyebrow grow">
+            <NumberedTitle analysis={analysis} title={title} />
+          </h2>
           {!archived && (
             <a class="button quiet" href={link('analyses', id, 'edit')}>
               <Icon name="edit" /> Edit
