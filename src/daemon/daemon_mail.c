@@ -67,6 +67,7 @@ static bool read_password(const char *path, char ret_password[PASSWORD_BYTES]) {
     if (file == NULL) return false;
     bool found = fgets(ret_password, PASSWORD_BYTES, file) != NULL;
     (void)fclose(file);
+    // NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): fgets terminates the text
     if (found) ret_password[strcspn(ret_password, "\r\n")] = '\0';
     return found;
 }

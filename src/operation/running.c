@@ -14,6 +14,7 @@ static int64_t now_ms(const struct evd_driver *driver) {
 
 static void start_call(struct evd_task *task) {
     struct evd_call_slot *slot = (struct evd_call_slot *)((char *)task - offsetof(struct evd_call_slot, task));
+    // NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): the task is a member of its slot
     evd_runtime_run(slot->driver->options.runtime, &slot->call);
 }
 

@@ -2,6 +2,8 @@
 
 #include "records/bson_private.h"
 
+// NOLINTBEGIN(clang-analyzer-core.NullDereference): it takes the other members of an initialised union for null
+
 typedef bool field_test(const struct evd_field *field, union evd_member at);
 
 static const struct evd_field *find_field(const struct evd_type *type, const void *record, field_test *is_sought) {
@@ -34,3 +36,5 @@ static bool is_unsound(const struct evd_field *field, union evd_member at) {
 const struct evd_field *evd_unsound_field(const struct evd_type *type, const void *record) {
     return find_field(type, record, is_unsound);
 }
+
+// NOLINTEND(clang-analyzer-core.NullDereference)

@@ -8,6 +8,8 @@
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/independence.h"
 
+#include <assert.h>
+
 static void restore_policies(struct evd_call *call, struct evd_profile *profile, evd_stamp stamp) {
     const struct evd_scan scan = {.index = EVD_INDEX_definition_events, .limit = EVD_LIMIT_PAGE_DEFAULT};
     const struct evd_definition_event *const *events = NULL;
@@ -256,6 +258,7 @@ size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *pr
     history.count = drop_other_records(history.items, history.count, profile, arena);
     size_t count =
         history.count == 0 ? 0 : evd_submissions_select(history.items, history.count, profile->agreement->reviewers);
+    assert(count == 0 || history.items != NULL);
     *ret_ratings = EVD_NEW_ARRAY(arena, struct evd_rating, count);
     for (size_t i = 0; i < count; i++) {
         const struct evd_decision *vote = history.items[i].record;

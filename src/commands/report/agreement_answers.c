@@ -69,7 +69,8 @@ static void answers_read(struct evd_call *call) {
     struct evd_rated_form *form = &state->form;
     EVD_WANT(call, FORM, call->ids.form, &form->head);
     evd_reader_fetch(call);
-    if (form->head != NULL) state->agreement = evd_agreement_begin(call);
+    if (form->head == NULL) return;
+    state->agreement = evd_agreement_begin(call);
     if (state->agreement == NULL) return;
     EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, call->ids.form, form->head->published_seq),
              &state->published);

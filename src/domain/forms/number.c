@@ -66,6 +66,7 @@ static size_t count_groups(const char *start) {
     static const char separators[] = {',', '.', ' ', '\'', FIXED_SPACE, '\0'};
     size_t first = strspn(start, DIGITS), groups = 0;
     if (first == 0 || first > 3 || *start == '0' || strspn(start + first, separators) == 0) return 0;
+    // NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): each step passes a separator and three digits
     for (const char *at = start + first; *at == start[first] && strspn(at + 1, DIGITS) == 3; at += 4)
         groups++;
     return groups;

@@ -29,6 +29,7 @@ bool evd_screening_sequence_init(struct evd_screening_sequence *order, const str
     *order = (struct evd_screening_sequence){.profiles = {screening}, .count = evd_uuid_is_nil(screening) ? 0 : 1};
     if (order->count == 0 && !choose_next(order, workflow, evd_uuid_nil(), eligibility)) return false;
     order->screens = order->count > 0;
+    // NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): the sequence has at most one profile so far
     if (!evd_uuid_is_nil(eligibility)) order->profiles[order->count++] = eligibility;
     for (size_t i = 0; evd_uuid_is_nil(eligibility) && i < order->count; i++)
         if (!choose_next(order, workflow, order->profiles[i], evd_uuid_nil())) return false;

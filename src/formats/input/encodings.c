@@ -132,6 +132,7 @@ static bool read_excerpts(struct sampling *sampling, size_t encoding, struct evd
     if (converter == (iconv_t)-1) return false;
     bool can_read = true;
     for (size_t i = 0; can_read && i < sampling->count; i++)
+        // NOLINTNEXTLINE(clang-analyzer-core.CallAndMessage): converting does not change the count
         can_read = convert(converter, &sampling->items[i], outputs[i], &sampling->items[i].readings[encoding]);
     (void)iconv_close(converter);
     return can_read;

@@ -68,6 +68,7 @@ static void read_entry(const struct evd_embedded *store, const char *name, char 
     FILE *entry = entry_path(store, name, path) ? fopen(path, "re") : NULL;
     if (entry == NULL || fgets(ret_message, EVD_DAMAGE_MESSAGE_BYTES, entry) == NULL)
         (void)snprintf(ret_message, EVD_DAMAGE_MESSAGE_BYTES, "%.150s is damaged", name);
+    // NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): fgets and snprintf terminate the text
     ret_message[strcspn(ret_message, "\n")] = '\0';
     if (entry != NULL) (void)fclose(entry);
 }

@@ -431,6 +431,7 @@ static void copy_results(const struct copying *copying) {
     if (study->typed_outcome_count > 0)
         study->typed_outcomes = evd_arena_copy(copying->arena, typed, study->typed_outcome_count * sizeof *typed);
     if (study->result_count > EVD_MOST_ANALYSED_ITEMS) return;
+    assert(found != NULL || study->result_count == 0);
     study->results = EVD_NEW_ARRAY(copying->arena, struct evd_study_result, study->result_count);
     for (size_t i = 0; i < study->result_count; i++)
         study->results[i] = copy_result(copying, &found[i]);
@@ -554,7 +555,8 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
     copy->reason = study->reason;
     copy->form_seq = study->elements.form_seq;
     copy->first_final_ms = first_final_ms(&study->elements);
-    copy->is_imported = study->study != NULL && study->study->origin != NULL && study->study->origin->has_answers;
+    const struct evd_study_origin *origin = study->study == NULL ? NULL : study->study->origin;
+    copy->is_imported = origin != NULL && origin->has_answers;
     copy->is_corrected = study->gold != NULL && !evd_uuid_is_nil(study->gold->previous);
     if (study->study != NULL) copy->year = (int)study->study->year;
     if (copy->reason == EVD_NOT_OMITTED) {
@@ -565,7 +567,7 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
     }
     if (copy->reason == EVD_NOT_OMITTED && copying.form->has_results) {
         copy_arms(&copying);
-        if (copy->is_imported && study->study->origin->has_analyses) find_originals(&copying);
+        if (origin != NULL && origin->has_answers && origin->has_analyses) find_originals(&copying);
         copy_results(&copying);
         copy->traits = traits_of(&copying, &study->elements.items[0]);
     }

@@ -332,5 +332,6 @@ struct evd_meta_regression evd_meta_regress_on(const struct evd_meta_table *tabl
     settings.moderator_count = 1;
     other.rows = rows;
     other.settings = &settings;
+    // NOLINTNEXTLINE(clang-analyzer-core.StackAddressEscape): the result has no pointer to the table
     return regress(&other, false, arena);
 }

@@ -168,6 +168,7 @@ struct evd_network evd_network_of(const struct evd_analysis *analysis, const str
     struct run run = {.definition = &definition, .plan = plan, .data = data, .arena = arena, .scratch = scratch};
     run.network.measure = evd_analysis_measure(&definition)->id;
     run.network.problem = problem_of(&definition, form, evd_review_data_form(data, definition.bias_form), scratch);
+    // NOLINTNEXTLINE(clang-analyzer-core.StackAddressEscape): the network has no pointer to the definition
     if (run.network.problem != NULL || form == NULL) return run.network;
     const struct evd_sorted_arms sorted = evd_sorted_arms_of(plan, plan->sorting, scratch);
     run.network.studies = EVD_NEW_ARRAY(arena, struct evd_network_study, form->study_count);
@@ -183,5 +184,6 @@ struct evd_network evd_network_of(const struct evd_analysis *analysis, const str
     hold_back_undirected_changes(&run);
     for (size_t i = 0; i < count; i++)
         evd_network_study_settle(&run.network.studies[i], run.network.measure, scratch);
+    // NOLINTNEXTLINE(clang-analyzer-core.StackAddressEscape): the network has no pointer to the definition
     return run.network;
 }

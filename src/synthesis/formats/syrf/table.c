@@ -179,6 +179,7 @@ struct evd_syrf_groups evd_syrf_group(struct evd_syrf *syrf, struct evd_syrf_row
             *at = groups.count;
             (void)EVD_SHEET_APPEND(reader, groups.items, groups.count);
         }
+        assert(groups.items != NULL); /* the first row began a group */
         *EVD_SHEET_APPEND(reader, groups.items[*at].items, groups.items[*at].count) = rows.items[i];
     }
     return groups;

@@ -431,5 +431,6 @@ struct evd_outcome evd_manuscript_read(struct evd_call *call, struct evd_report 
     if (outcome.code != EVD_OK) return outcome;
     if (report->checks == NULL) return evd_manuscript_finish(reading, NULL, ret_manuscript);
     const struct evd_review_checks checks = evd_export_findings(call, report);
+    // NOLINTNEXTLINE(clang-analyzer-core.StackAddressEscape): the reading is not used again
     return evd_manuscript_finish(reading, &checks, ret_manuscript);
 }
