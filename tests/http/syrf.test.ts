@@ -318,12 +318,9 @@ test('a cohort without a size is left out in one finding, however many results a
     ),
   );
   const { review, get } = await importFile(daemon, syrfFile(rows));
-  // An analysis would report it instead.
-  for (const { id, version } of (await get('/analyses')).items)
-    await body(review.admin.post(`${review.path}/analyses/${id}/delete`, { baseVersion: version }));
   const { findings }: { findings: Schemas['ReviewFinding'][] } = await get('/checks');
   assert.deepEqual(
-    findings.filter(({ cause }) => cause === 'noParticipants').map(({ detail }) => detail),
+    findings.filter(({ kind }) => kind === 'leftOut').map(({ detail }) => detail),
     ['Stroke + Saline, 2 results: The number of animals is missing.'],
   );
   const { text } = await review.admin.get(`${review.path}/forms/${review.form}/exports/left-out.csv`);

@@ -30,7 +30,6 @@ struct evd_obstacle {
     struct evd_term *names; /* the arms, times or units that the definition lacks */
     size_t name_count;
     evd_uuid subjects; /* a digest of what the detail says; with neither this nor names, no study shares the finding */
-    struct evd_uuids omitted; /* the evd_omitted_result_id of each result whose omission the detail states */
 };
 
 /** Adds to its names and its detail, once, and only the first dozen. */

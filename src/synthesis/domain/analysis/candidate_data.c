@@ -1,10 +1,8 @@
 #include "evidenced/base/array.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/records/list.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/conversion/candidates.h"
 #include "synthesis/domain/selection/healthy_mean.h"
-#include "synthesis/domain/selection/omitted_results.h"
 
 #include <assert.h>
 #include <math.h>
@@ -24,16 +22,6 @@ static struct evd_obstacle plain(enum evd_unpooled reason) {
 static struct evd_obstacle unusable(enum evd_omission_reason reason, const struct evd_analysis_rules *rules) {
     return obstacle(EVD_UNPOOLED_UNUSABLE, "omitted", reason,
                     evd_text_from(evd_omission_sentence(reason, rules->scope, rules->arena)));
-}
-
-/* The obstacle for one of a candidate's results. It also stands for those of `earlier`, if they lack the same. */
-static struct evd_obstacle unusable_result(const struct evd_candidate *candidate, const struct evd_study_result *result,
-                                           struct evd_obstacle earlier, const struct evd_analysis_rules *rules) {
-    struct evd_obstacle lack = unusable(result->reason, rules);
-    if (evd_uuid_equal(lack.subjects, earlier.subjects)) lack.omitted = earlier.omitted;
-    *EVD_LIST_APPEND(rules->arena, lack.omitted) =
-        evd_omitted_result_id(rules->definition->form, candidate->study, result->order);
-    return lack;
 }
 
 static struct evd_obstacle naming(enum evd_unpooled reason, struct evd_term name, struct evd_arena *arena) {
@@ -81,8 +69,7 @@ static bool compares_arms(const struct evd_candidate *candidate) {
 static struct evd_obstacle check_kind(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_study_result *result = candidate->first;
     const bool suits = evd_study_result_suits(result, rules);
-    if (result->reason == EVD_OMITTED_NO_ESTIMATE_TYPE)
-        return unusable_result(candidate, result, plain(EVD_POOLED), rules);
+    if (result->reason == EVD_OMITTED_NO_ESTIMATE_TYPE) return unusable(result->reason, rules);
     candidate->measure = suits && evd_study_result_design_allows(result, rules->definition->measure.value)
                              ? rules->measure
                              : evd_conversion_source(result, rules);
@@ -114,7 +101,7 @@ static struct evd_obstacle check_members(struct evd_candidate *candidate, const 
         if ((*link)->reason != EVD_NOT_OMITTED) {
             const struct evd_text refusal = (*link)->refusal;
             lack = refusal.size_bytes > 0 ? (struct evd_obstacle){.reason = EVD_UNPOOLED_UNUSABLE, .detail = refusal}
-                                          : unusable_result(candidate, result, lack, rules);
+                                          : unusable(result->reason, rules);
             *link = (*link)->next;
             continue;
         }

@@ -14,7 +14,6 @@
 #include "synthesis/domain/conversion/candidates.h"
 #include "synthesis/domain/conversion/donors.h"
 #include "synthesis/domain/conversion/offers.h"
-#include "synthesis/domain/selection/omitted_results.h"
 #include "synthesis/domain/selection/placement.h"
 #include "synthesis/domain/selection/unclear_names.h"
 
@@ -29,7 +28,6 @@ struct run {
     struct evd_unused_result **unused_end;
     /* What the studies gave. */
     struct evd_analysis_rows rows;
-    struct evd_uuids omitted; /* see omitted_results.h */
     bool has_final_scores, has_unknown_change;
     bool has_aligned, has_opposed; /* rows that are shown in the analysis's direction, and in the other */
     size_t rises, falls;           /* the changes that have one sign in both arms */
@@ -154,8 +152,6 @@ static struct evd_analysis_study add_study(struct run *run, const struct evd_stu
                                 found.unanswered.detail, run->rules.arena);
     const struct evd_study_exclusion *exclusion = evd_uuid_map_get(&run->exclusions, study->id);
     if (exclusion != NULL) view.excluded_reports = exclusion->reports;
-    for (size_t i = 0; view.is_finding && !is_past_limit && i < parts.omitted.count; i++)
-        *EVD_LIST_APPEND(run->rules.arena, run->omitted) = parts.omitted.items[i];
     if (parts.count == 0) return view;
     if (run->rules.split == EVD_SPLIT_NONE) parts.items[0].subgroup = subgroup;
     for (size_t i = 0; i < parts.count; i++) {
@@ -195,7 +191,6 @@ static void add_studies(struct run *run) {
     run->rows = evd_analysis_rows_new(&run->rules, run->form, run->bias_form);
     run->pooling->overlap = EVD_OVERLAP_NONE;
     run->pooling->unused = NULL;
-    run->omitted = (struct evd_uuids){0};
     run->unused_end = &run->pooling->unused;
     run->has_unknown_change = run->has_aligned = run->has_opposed = false;
     for (const struct evd_study_data *study = run->form->studies; study != NULL; study = study->next)
@@ -228,7 +223,6 @@ static void find_rows(struct run *run) {
 static void drop_rows(struct run *run) {
     struct evd_analysis_result *view = &run->pooling->view;
     run->pooling->excess_row_count = run->rows.count;
-    run->omitted = (struct evd_uuids){0}; /* the limit replaces the explanations */
     run->pooling->overlap = EVD_OVERLAP_NONE;
     run->pooling->unused = NULL;
     run->rows = evd_analysis_rows_new(&run->rules, run->form, run->bias_form);
@@ -553,8 +547,7 @@ static struct evd_text only_subgroup_of(const struct evd_pooling *pooling, struc
 enum extent { ONLY_TOTALS, WITH_CHECKS, WITH_LEAVE_ONE_OUT };
 
 static struct evd_pooling *pool(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
-                                const struct evd_review_data *data, enum extent extent, struct evd_arena *arena,
-                                struct evd_uuids *ret_omitted) {
+                                const struct evd_review_data *data, enum extent extent, struct evd_arena *arena) {
     static const struct evd_form_data no_studies;
     const struct evd_analysis_definition *definition = analysis->definition;
     const struct evd_form_data *form = evd_review_data_form(data, definition->form);
@@ -595,29 +588,21 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     pooling->view.warning = warning.text;
     pooling->view.warning_cause = warning.cause;
     evd_pooling_add_retractions(pooling, plan, data, arena);
-    if (ret_omitted != NULL) *ret_omitted = run.omitted;
     return pooling;
 }
 
 struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
                                       const struct evd_review_data *data, struct evd_arena *arena) {
-    return pool(analysis, plan, data, WITH_LEAVE_ONE_OUT, arena, NULL);
+    return pool(analysis, plan, data, WITH_LEAVE_ONE_OUT, arena);
 }
 
 struct evd_pooling *evd_analysis_pool_totals(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
                                              const struct evd_review_data *data, struct evd_arena *arena) {
-    return pool(analysis, plan, data, WITH_CHECKS, arena, NULL);
-}
-
-struct evd_pooling *evd_analysis_pool_with_omitted(const struct evd_analysis *analysis,
-                                                   const struct evd_analysis_plan *plan,
-                                                   const struct evd_review_data *data, struct evd_arena *arena,
-                                                   struct evd_uuids *ret_omitted) {
-    return pool(analysis, plan, data, WITH_CHECKS, arena, ret_omitted);
+    return pool(analysis, plan, data, WITH_CHECKS, arena);
 }
 
 struct evd_pooling *evd_analysis_pool_unchecked(const struct evd_analysis *analysis,
                                                 const struct evd_analysis_plan *plan,
                                                 const struct evd_review_data *data, struct evd_arena *arena) {
-    return pool(analysis, plan, data, ONLY_TOTALS, arena, NULL);
+    return pool(analysis, plan, data, ONLY_TOTALS, arena);
 }

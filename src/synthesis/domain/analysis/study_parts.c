@@ -1,7 +1,6 @@
 #include "synthesis/domain/analysis/study_parts.h"
 
 #include "evidenced/domain/overview/checklist.h"
-#include "evidenced/records/list.h"
 #include "synthesis/domain/conversion/candidates.h"
 #include "synthesis/domain/selection/placement.h"
 
@@ -176,20 +175,6 @@ static void note_stale_choice(const struct division *division) {
                                     division->rules->arena);
 }
 
-static void add_omitted(struct division *division, struct evd_obstacle obstacle) {
-    for (size_t i = 0; i < obstacle.omitted.count; i++)
-        *EVD_LIST_APPEND(division->rules->arena, division->parts.omitted) = obstacle.omitted.items[i];
-}
-
-/* A study with rows explains each subgroup that it misses, and each result that is not used. */
-static void list_omitted(struct division *division) {
-    for (size_t i = 0; i < division->missed_count; i++)
-        add_omitted(division, division->missed[i].selected.obstacle);
-    for (size_t at = 0; at < division->parts.count; at++)
-        for (size_t i = 0; i < division->parts.items[at].selected.unused_count; i++)
-            add_omitted(division, division->parts.items[at].selected.unused[i]->obstacle);
-}
-
 struct evd_study_parts evd_study_parts_of(const struct evd_analysis_rules *rules, const struct evd_study_data *study,
                                           struct evd_candidates whole, struct evd_analysis_study *view) {
     struct division division = {.rules = rules, .study = study, .view = view};
@@ -205,12 +190,11 @@ struct evd_study_parts evd_study_parts_of(const struct evd_analysis_rules *rules
     if (obstacle.reason == EVD_POOLED) obstacle = evd_study_parts_check_signs(&division.parts, rules, view);
     if (obstacle.reason != EVD_POOLED) {
         evd_analysis_study_omit(view, obstacle, rules);
-        return (struct evd_study_parts){.omitted = obstacle.omitted};
+        return (struct evd_study_parts){0};
     }
     assert(division.parts.count > 0);
     if (rules->has_row_per_result && !rules->is_correlated)
         evd_study_parts_make_independent(&division.parts, rules, view);
     note_stale_choice(&division);
-    list_omitted(&division);
     return division.parts;
 }

@@ -16,7 +16,6 @@ struct evd_study_parts {
     size_t count;
     enum evd_analysis_overlap overlap; /* what is left after dividing or combining */
     struct evd_candidates combined;    /* if there are any, they stand for all parts in the total */
-    struct evd_uuids omitted; /* those of the obstacles that the study's explanation states; also without parts */
 };
 
 /** None if the study has a reason instead. Fills in its reason, explanation and options. */

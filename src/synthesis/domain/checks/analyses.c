@@ -1,13 +1,11 @@
 #include "evidenced/synthesis/domain/checks/analyses.h"
 
-#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "evidenced/synthesis/domain/analysis/time_words.h"
 #include "evidenced/synthesis/domain/checks/other_forms.h"
 #include "evidenced/synthesis/domain/imported/doubts.h"
 #include "synthesis/domain/checks/other_comparisons.h"
-#include "synthesis/domain/selection/omitted_results.h"
 
 static void note(struct evd_checks *checks, const struct evd_analysis *analysis, struct evd_text name,
                  struct evd_checklist_case observed) {
@@ -104,11 +102,7 @@ struct evd_review_size evd_check_analyses(struct evd_checks *checks, const struc
         const struct evd_analysis *analysis = &plan->analyses.items[i];
         struct evd_arena_mark mark = evd_arena_mark(checks->scratch);
         if (refusal.code == EVD_OK) {
-            struct evd_uuids omitted;
-            const struct evd_pooling *pooling =
-                evd_analysis_pool_with_omitted(analysis, plan, data, checks->scratch, &omitted);
-            for (size_t at = 0; at < omitted.count; at++)
-                *EVD_LIST_APPEND(checks->arena, checks->reported_results) = omitted.items[at];
+            const struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, plan, data, checks->scratch);
             check_result(checks, i, pooling);
             check_names(checks, &pooling->view, &unclear);
             evd_other_comparisons_add(&others, analysis, &pooling->view, checks->scratch);

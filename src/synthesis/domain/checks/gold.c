@@ -12,14 +12,11 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/sorted_names.h"
-#include "evidenced/synthesis/domain/checks/left_out.h"
 #include "evidenced/synthesis/domain/checks/other_forms.h"
 #include "evidenced/synthesis/domain/checks/registrations.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
 #include "synthesis/domain/checks/appraisals.h"
 #include "synthesis/domain/checks/detail.h"
-#include "synthesis/domain/results/arm_results.h"
-#include "synthesis/domain/selection/omitted_results.h"
 
 #include <assert.h>
 
@@ -138,10 +135,9 @@ static bool is_analysed(const struct evd_form_checks *results, const struct evd_
     return evd_analysed_find(&results->analysed, subject->outcome, results->checks->scratch) != NULL;
 }
 
-static struct evd_checklist_case case_of_result(const struct evd_form_checks *results,
-                                                const struct evd_result_study *study, enum evd_checklist_kind kind,
-                                                const struct evd_result_subject *subject, const char *cause,
-                                                const char *sentence) {
+static void note_result(const struct evd_form_checks *results, const struct evd_result_study *study,
+                        enum evd_checklist_kind kind, const struct evd_result_subject *subject, const char *cause,
+                        const char *sentence) {
     struct evd_buffer detail;
     evd_buffer_init(&detail, results->checks->scratch, EVD_DETAIL_PART_BYTES);
     evd_detail_add(&detail, subject->arm);
@@ -149,22 +145,12 @@ static struct evd_checklist_case case_of_result(const struct evd_form_checks *re
     evd_detail_add(&detail, subject->time);
     evd_detail_add(&detail, subject->subgroup);
     evd_buffer_print(&detail, "%s%s", detail.size_bytes > 0 ? ": " : "", sentence);
-    return (struct evd_checklist_case){.kind = kind,
-                                       .cause = cause,
-                                       .subjects = evd_subject_key(&study->elements, subject, results->checks->scratch),
-                                       .old_facts = study->gold == NULL ? evd_uuid_nil() : study->gold->base.id,
-                                       .detail = evd_buffer_text(&detail)};
-}
-
-/* `omitted` are the results that the case is about. If there are any, an analysis may report them instead. */
-static void note_or_hold(const struct evd_form_checks *results, const struct evd_result_study *study,
-                         struct evd_checklist_case observed, struct evd_uuids omitted) {
-    observed.form = results->form->id;
-    observed.study = study->labelled->id;
-    if (omitted.count == 0)
-        evd_checklist_add(results->checks->checklist, observed);
-    else
-        evd_left_out_hold(results->checks, (struct evd_held_case){.observed = observed, .results = omitted});
+    note(results, study,
+         (struct evd_checklist_case){.kind = kind,
+                                     .cause = cause,
+                                     .subjects = evd_subject_key(&study->elements, subject, results->checks->scratch),
+                                     .old_facts = study->gold == NULL ? evd_uuid_nil() : study->gold->base.id,
+                                     .detail = evd_buffer_text(&detail)});
 }
 
 static void note_unjudged(const struct evd_form_checks *results, const struct evd_result_study *study,
@@ -197,7 +183,7 @@ static bool came_with_analyses(const struct evd_result_study *study) {
 }
 
 static void note_omission(const struct evd_form_checks *results, const struct evd_result_study *study,
-                          const struct evd_omission *omission, struct evd_uuids omitted) {
+                          const struct evd_omission *omission) {
     enum evd_omission_reason reason = omission->reason;
     bool lacks_gold = reason == EVD_OMITTED_NO_GOLD || reason == EVD_OMITTED_RETRACTED || reason == EVD_OMITTED_SPLIT ||
                       reason == EVD_OMITTED_WITHDRAWN;
@@ -226,49 +212,15 @@ static void note_omission(const struct evd_form_checks *results, const struct ev
     }
     /* An analysis says what is compared, and has its own finding for what it lacks. */
     if (is_unclear && (came_with_analyses(study) || is_analysed(results, &omission->subject))) return;
-    const struct evd_checklist_case observed = case_of_result(
-        results, study, lacks_gold ? EVD_CHECKLIST_NO_GOLD : EVD_CHECKLIST_LEFT_OUT, &omission->subject,
-        evd_omission_code(reason), evd_omission_sentence(reason, results->checks->scope, results->checks->scratch));
-    note_or_hold(results, study, observed, omitted);
-}
-
-static evd_uuid omission_key(enum evd_omission_reason reason, const struct evd_result_subject *subject) {
-    const struct evd_text parts[] = {subject->arm, subject->outcome, subject->time, subject->subgroup};
-    evd_uuid key = evd_uuid_nil();
-    for (size_t i = 0; i < EVD_COUNT_OF(parts); i++)
-        key = evd_made_id("omission", key, evd_checklist_fact(parts[i]), reason);
-    return key;
-}
-
-/* By omission_key, the struct evd_uuids of the results that are omitted for their own numbers. */
-static struct evd_uuid_map omitted_results_of(const struct evd_form_checks *results,
-                                              const struct evd_result_study *study) {
-    struct evd_arena *scratch = results->checks->scratch;
-    struct evd_found_result *found = NULL;
-    struct evd_uuid_map by_omission;
-    const size_t count = study->effects.omission_count == 0
-                             ? 0
-                             : evd_arm_results_find(&results->form->effects, &study->elements, scratch, &found);
-    evd_uuid_map_init(&by_omission, scratch, 1);
-    for (size_t i = 0; i < count; i++) {
-        if (found[i].reason == EVD_NOT_OMITTED) continue;
-        struct evd_uuids *ids = EVD_UUID_MAP_ENSURE(
-            &by_omission, omission_key(found[i].reason, &found[i].result.subject), struct evd_uuids);
-        *EVD_LIST_APPEND(scratch, *ids) = evd_omitted_result_id(results->form->id, study->labelled->id, found[i].order);
-    }
-    return by_omission;
-}
-
-static struct evd_uuids results_behind(const struct evd_uuid_map *by_omission, const struct evd_omission *omission) {
-    const struct evd_uuids *ids = evd_uuid_map_get(by_omission, omission_key(omission->reason, &omission->subject));
-    return ids == NULL ? (struct evd_uuids){0} : *ids;
+    note_result(results, study, lacks_gold ? EVD_CHECKLIST_NO_GOLD : EVD_CHECKLIST_LEFT_OUT, &omission->subject,
+                evd_omission_code(reason),
+                evd_omission_sentence(reason, results->checks->scope, results->checks->scratch));
 }
 
 /* The results of one arm, or of its subgroup, that have no size. An arm's size is usually entered once for them all. */
 struct unsized_group {
     size_t count;
     evd_uuid results; /* a digest of their subjects */
-    struct evd_uuids omitted;
     bool is_noted;
 };
 
@@ -290,13 +242,12 @@ static void note_unsized(const struct evd_form_checks *results, const struct evd
     evd_detail_add(&detail, subject.subgroup);
     evd_buffer_print(&detail, ", %zu results: %s", group->count,
                      evd_omission_sentence(first->reason, results->checks->scope, scratch));
-    note_or_hold(results, study,
-                 (struct evd_checklist_case){.kind = EVD_CHECKLIST_LEFT_OUT,
-                                             .cause = evd_omission_code(first->reason),
-                                             .subjects = evd_subject_key(&study->elements, &subject, scratch),
-                                             .facts = group->results,
-                                             .detail = evd_buffer_text(&detail)},
-                 group->omitted);
+    note(results, study,
+         (struct evd_checklist_case){.kind = EVD_CHECKLIST_LEFT_OUT,
+                                     .cause = evd_omission_code(first->reason),
+                                     .subjects = evd_subject_key(&study->elements, &subject, scratch),
+                                     .facts = group->results,
+                                     .detail = evd_buffer_text(&detail)});
     group->is_noted = true;
 }
 
@@ -304,22 +255,18 @@ static void check_omissions(const struct evd_form_checks *results, const struct 
     struct evd_arena *scratch = results->checks->scratch;
     struct evd_omission *omissions = NULL;
     const size_t count = evd_result_study_omissions(study, scratch, &omissions);
-    const struct evd_uuid_map by_omission = omitted_results_of(results, study);
     struct evd_uuid_map unsized;
     evd_uuid_map_init(&unsized, scratch, 1);
     for (size_t i = 0; i < count; i++) {
         struct unsized_group *group = unsized_group_of(&unsized, &omissions[i]);
         if (group == NULL) continue;
-        const struct evd_uuids omitted = results_behind(&by_omission, &omissions[i]);
-        for (size_t at = 0; at < omitted.count; at++)
-            *EVD_LIST_APPEND(scratch, group->omitted) = omitted.items[at];
         group->count++;
         evd_checklist_add_id(&group->results, evd_subject_key(&study->elements, &omissions[i].subject, scratch));
     }
     for (size_t i = 0; i < count; i++) {
         struct unsized_group *group = unsized_group_of(&unsized, &omissions[i]);
         if (group == NULL || group->count == 1)
-            note_omission(results, study, &omissions[i], results_behind(&by_omission, &omissions[i]));
+            note_omission(results, study, &omissions[i]);
         else if (!group->is_noted)
             note_unsized(results, study, &omissions[i], group);
     }
@@ -329,9 +276,8 @@ static void check_overlap(const struct evd_form_checks *results, const struct ev
                           const struct evd_effect *effect) {
     if (!effect->may_overlap || is_analysed(results, &effect->treatment->subject)) return;
     const char *sentence = "It may share {subjects} with another subgroup. Create an analysis, and choose there.";
-    note(results, study,
-         case_of_result(results, study, EVD_CHECKLIST_LEFT_OUT, &effect->treatment->subject, "mayOverlap",
-                        evd_review_message(results->checks->scope, sentence, results->checks->scratch)));
+    note_result(results, study, EVD_CHECKLIST_LEFT_OUT, &effect->treatment->subject, "mayOverlap",
+                evd_review_message(results->checks->scope, sentence, results->checks->scratch));
 }
 
 struct checked_effect {
@@ -343,7 +289,6 @@ struct checked_effect {
 struct evd_checked_study {
     evd_uuid id;
     struct evd_recorded_cases cases;
-    struct evd_held_cases held;
     struct checked_effect *effects;
     size_t effect_count;
     bool is_grouped; /* the analyses of an imported review keep similar outcomes apart on purpose */
@@ -481,7 +426,6 @@ const struct evd_checked_study *evd_checked_study_of(const struct evd_form_check
     check_alone(&alone, study);
     own.checklist->recording = NULL;
     checked->in_other_forms = own.in_other_forms;
-    checked->held = own.held;
     return checked;
 }
 
@@ -495,8 +439,6 @@ void evd_form_checks_add(struct evd_form_checks *results, const struct evd_check
     evd_other_forms_append(results->checks, study->in_other_forms);
     evd_check_registrations(results->checks, study->id, study->registrations);
     evd_checklist_add_recorded(results->checks->checklist, &study->cases);
-    for (size_t i = 0; i < study->held.count; i++)
-        evd_left_out_hold(results->checks, study->held.items[i]);
 }
 
 static void check_listed_outcomes(struct evd_form_checks *results, const struct evd_question *question) {

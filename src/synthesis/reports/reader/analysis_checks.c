@@ -1,5 +1,4 @@
 /* The checks of the analyses. They pool each analysis, so their cases are cached under a digest of the pooled data. */
-#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/checks/analyses.h"
 #include "evidenced/synthesis/domain/checks/other_forms.h"
 #include "synthesis/reports/analyses/accounts.h"
@@ -10,7 +9,6 @@
 struct checked {
     struct evd_recorded_cases cases;
     struct evd_review_size size;
-    struct evd_uuids reported_results;
 };
 
 static void account(const void *report, size_t at, const struct evd_pooling *pooling, struct evd_arena *scratch) {
@@ -31,9 +29,6 @@ static const struct checked *check_and_cache(struct evd_call *call, const struct
     checklist->recording = &checked->cases;
     checked->size = check(report);
     checklist->recording = NULL;
-    const struct evd_uuids reported = report->checks->checks.reported_results;
-    checked->reported_results =
-        (struct evd_uuids){EVD_ARRAY_COPY(checked->cases.arena, reported.items, reported.count, 0), reported.count};
     evd_cached_part_share(call, key, part, checked);
     return checked;
 }
@@ -45,6 +40,5 @@ struct evd_review_size evd_report_check_analyses(struct evd_call *call, const st
     const struct checked *checked = evd_cached_part_borrow(call, key, report->totals);
     if (checked == NULL) checked = check_and_cache(call, report, key);
     evd_checklist_add_recorded(report->checks->checks.checklist, &checked->cases);
-    report->checks->checks.reported_results = checked->reported_results;
     return checked->size;
 }

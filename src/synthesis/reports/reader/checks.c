@@ -6,7 +6,6 @@
 #include "evidenced/migrations/readers/workflow/dismissals.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/checks/analyses.h"
-#include "evidenced/synthesis/domain/checks/left_out.h"
 #include "evidenced/synthesis/domain/checks/project.h"
 #include "evidenced/synthesis/domain/checks/ratings.h"
 #include "evidenced/workflow/doubtful_merges.h"
@@ -282,7 +281,6 @@ struct evd_review_checks evd_report_findings(struct evd_call *call, const struct
     evd_check_unsearched(&reading->checks, reading->unsearched);
     evd_study_checks_finish(&reading->studies);
     struct evd_review_size size = evd_report_check_analyses(call, report);
-    evd_left_out_finish(&reading->checks);
     size.reports = count_cited(report);
     evd_check_review_size(&reading->checks, size);
     check_ratings(call, report);

@@ -15,11 +15,6 @@ struct evd_person_name {
     evd_uuid key; /* equal for two spellings of a name; nil: the person has none */
 };
 
-struct evd_held_cases {
-    struct evd_held_case *items;
-    size_t count;
-};
-
 struct evd_checks {
     struct evd_checklist *checklist;
     struct evd_arena *arena;                     /* outlasts all checks */
@@ -28,8 +23,6 @@ struct evd_checks {
     struct evd_uuid_map names;                   /* struct evd_person_name by person */
     struct evd_uuid_map registrations;           /* those seen so far; starts zeroed */
     struct evd_other_form_study *in_other_forms; /* see other_forms.h */
-    struct evd_held_cases held;                  /* see left_out.h */
-    struct evd_uuids reported_results;           /* likewise */
     const struct evd_memo *memo;                 /* for the hints; may be NULL */
     struct evd_review_scope scope;               /* for the words of findings */
 };
