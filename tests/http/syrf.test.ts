@@ -311,23 +311,6 @@ test('999 can be a real mean beside a missing n, and the methods say how the exp
   );
 });
 
-test('a cohort without a size is left out in one finding, however many results and comparisons it has', async () => {
-  const rows = ['Maze', 'Rotarod'].flatMap((OutcomeId) =>
-    twoDoses({ ...LUND, OutcomeId, OutcomeLabel: OutcomeId }).map((row) =>
-      row['CohortId'] === 'Stroke + Saline' ? { ...row, NumberOfAnimals: '' } : row,
-    ),
-  );
-  const { review, get } = await importFile(daemon, syrfFile(rows));
-  const { findings }: { findings: Schemas['ReviewFinding'][] } = await get('/checks');
-  assert.deepEqual(
-    findings.filter(({ kind }) => kind === 'leftOut').map(({ detail }) => detail),
-    ['Stroke + Saline, 2 results: The number of animals is missing.'],
-  );
-  const { text } = await review.admin.get(`${review.path}/forms/${review.form}/exports/left-out.csv`);
-  assert.equal(text.match(/,noParticipants,/g)?.length, 2);
-  assert.equal(text.match(/,noControlResult,/g)?.length, 4);
-});
-
 test('the paper speaks of animals, and gives a label that ends in a colon no second one', async () => {
   const unsized = pair(paper('Vik', 2), 40).map((row) => ({ ...row, NumberOfAnimals: 999 }));
   const asked = Array.from({ length: 12 }, (_, at) => `Detail ${at + 1}:`);

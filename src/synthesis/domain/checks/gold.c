@@ -193,7 +193,6 @@ static void note_omission(const struct evd_form_checks *results, const struct ev
     if (reason == EVD_OMITTED_UNDECIDED) return;      /* screening has the finding */
     if (reason == EVD_OMITTED_REMOVED) return;        /* an administrator chose it, and gave a reason */
     if (reason == EVD_OMITTED_GOLD_ON_LINKED) return; /* the linked report has the finding */
-    if (omission->is_due_to_control) return;          /* the control has the finding */
     if (reason == EVD_OMITTED_LINKED_SOLE_GOLD) {
         note_linked_gold(results, study);
         return;
@@ -215,61 +214,6 @@ static void note_omission(const struct evd_form_checks *results, const struct ev
     note_result(results, study, lacks_gold ? EVD_CHECKLIST_NO_GOLD : EVD_CHECKLIST_LEFT_OUT, &omission->subject,
                 evd_omission_code(reason),
                 evd_omission_sentence(reason, results->checks->scope, results->checks->scratch));
-}
-
-/* The results of one arm, or of its subgroup, that have no size. An arm's size is usually entered once for them all. */
-struct unsized_group {
-    size_t count;
-    evd_uuid results; /* a digest of their subjects */
-    bool is_noted;
-};
-
-/* NULL for any other omission. */
-static struct unsized_group *unsized_group_of(struct evd_uuid_map *groups, const struct evd_omission *omission) {
-    if (omission->reason != EVD_OMITTED_NO_PARTICIPANTS || omission->subject.arm.size_bytes == 0) return NULL;
-    const struct evd_text parts[] = {omission->subject.arm, omission->subject.subgroup};
-    const evd_uuid key = evd_uuid_derive("unsized", parts, omission->subject.subgroup.size_bytes == 0 ? 1 : 2);
-    return EVD_UUID_MAP_ENSURE(groups, key, struct unsized_group);
-}
-
-static void note_unsized(const struct evd_form_checks *results, const struct evd_result_study *study,
-                         const struct evd_omission *first, struct unsized_group *group) {
-    struct evd_arena *scratch = results->checks->scratch;
-    const struct evd_result_subject subject = {.arm = first->subject.arm, .subgroup = first->subject.subgroup};
-    struct evd_buffer detail;
-    evd_buffer_init(&detail, scratch, EVD_DETAIL_PART_BYTES);
-    evd_detail_add(&detail, subject.arm);
-    evd_detail_add(&detail, subject.subgroup);
-    evd_buffer_print(&detail, ", %zu results: %s", group->count,
-                     evd_omission_sentence(first->reason, results->checks->scope, scratch));
-    note(results, study,
-         (struct evd_checklist_case){.kind = EVD_CHECKLIST_LEFT_OUT,
-                                     .cause = evd_omission_code(first->reason),
-                                     .subjects = evd_subject_key(&study->elements, &subject, scratch),
-                                     .facts = group->results,
-                                     .detail = evd_buffer_text(&detail)});
-    group->is_noted = true;
-}
-
-static void check_omissions(const struct evd_form_checks *results, const struct evd_result_study *study) {
-    struct evd_arena *scratch = results->checks->scratch;
-    struct evd_omission *omissions = NULL;
-    const size_t count = evd_result_study_omissions(study, scratch, &omissions);
-    struct evd_uuid_map unsized;
-    evd_uuid_map_init(&unsized, scratch, 1);
-    for (size_t i = 0; i < count; i++) {
-        struct unsized_group *group = unsized_group_of(&unsized, &omissions[i]);
-        if (group == NULL) continue;
-        group->count++;
-        evd_checklist_add_id(&group->results, evd_subject_key(&study->elements, &omissions[i].subject, scratch));
-    }
-    for (size_t i = 0; i < count; i++) {
-        struct unsized_group *group = unsized_group_of(&unsized, &omissions[i]);
-        if (group == NULL || group->count == 1)
-            note_omission(results, study, &omissions[i]);
-        else if (!group->is_noted)
-            note_unsized(results, study, &omissions[i], group);
-    }
 }
 
 static void check_overlap(const struct evd_form_checks *results, const struct evd_result_study *study,
@@ -384,11 +328,14 @@ static void check_groups(struct evd_form_checks *results) {
 
 /* What needs no other study. */
 static void check_alone(const struct evd_form_checks *results, const struct evd_result_study *study) {
+    struct evd_omission *omissions = NULL;
     for (size_t i = 0; i < study->effects.effect_count; i++)
         check_overlap(results, study, &study->effects.effects[i]);
     evd_check_variants(results->checks, results->form, study);
     evd_check_overall_bias(results->checks, results->form, study);
-    check_omissions(results, study);
+    size_t count = evd_result_study_omissions(study, results->checks->scratch, &omissions);
+    for (size_t i = 0; i < count; i++)
+        note_omission(results, study, &omissions[i]);
     for (size_t at = 0; at < study->elements.count; at++)
         for (size_t i = 0; i < study->elements.items[at].answer_count; i++)
             check_quotes(results, study, &study->elements.items[at], &study->elements.items[at].answers[i]);

@@ -12,8 +12,7 @@ struct evd_found_result {
     struct evd_texts subgroups;        /* the names that its subject's subgroup joins, outermost first */
     size_t order;
     enum evd_omission_reason reason;
-    bool is_sought;            /* another arm's result looked for it as its control */
-    bool has_unusable_control; /* its control has this result too, but with a reason */
+    bool is_sought; /* another arm's result looked for it as its control */
 };
 
 /** All results, usable or not, in the order of the elements. Returns their number. */

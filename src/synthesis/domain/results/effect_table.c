@@ -176,7 +176,7 @@ static void count_shared_estimates(struct evd_found_result *results, size_t coun
 }
 
 /* Adds the comparison, or returns why there is none. */
-static enum evd_omission_reason pair(struct pairing *pairing, struct evd_found_result *found,
+static enum evd_omission_reason pair(struct pairing *pairing, const struct evd_found_result *found,
                                      struct evd_found_result *results, size_t count) {
     if (found->arm == NULL) {
         pairing->has_study_results |= !evd_result_needs_control(&found->result);
@@ -193,8 +193,7 @@ static enum evd_omission_reason pair(struct pairing *pairing, struct evd_found_r
     if (control != NULL) control->is_sought = true;
     if (found->reason != EVD_NOT_OMITTED) return found->reason;
     if (role->control == NULL) return role->reason;
-    found->has_unusable_control = control != NULL && control->reason != EVD_NOT_OMITTED;
-    if (control == NULL || found->has_unusable_control) return EVD_OMITTED_NO_CONTROL_RESULT;
+    if (control == NULL || control->reason != EVD_NOT_OMITTED) return EVD_OMITTED_NO_CONTROL_RESULT;
     control->result.comparisons++;
     pairing->controls[pairing->table.effect_count] = control;
     pairing->table.effects[pairing->table.effect_count++] =
@@ -254,9 +253,8 @@ struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, 
                             role_of(&pairing, results[i].arm)->control == NULL &&
                             reasons[i] != EVD_OMITTED_SEVERAL_CONTROLS;
         if (reasons[i] == EVD_NOT_OMITTED || is_a_control) continue;
-        struct evd_omission *omission = omit(&pairing.table, reasons[i], results[i].result.subject);
-        omission->is_estimate = results[i].result.type == EVD_RESULT_ESTIMATE;
-        omission->is_due_to_control = results[i].has_unusable_control;
+        omit(&pairing.table, reasons[i], results[i].result.subject)->is_estimate =
+            results[i].result.type == EVD_RESULT_ESTIMATE;
     }
     for (const struct evd_element *arm = elements->items; arm < elements->items + elements->count; arm++)
         if (evd_element_is_arm(arm) && !role_of(&pairing, arm)->has_results && !pairing.has_study_results)

@@ -23,7 +23,6 @@ struct evd_omission {
     enum evd_omission_reason reason;
     struct evd_result_subject subject;
     bool is_estimate;
-    bool is_due_to_control; /* the control has a result, whose own omission says what is wrong */
 };
 
 /** `noGold`, … Static, and never renamed. Empty for EVD_NOT_OMITTED. */
