@@ -107,6 +107,16 @@ test('the whole manuscript numbers its figures in the order of their first citat
   );
 });
 
+test('running text cites the leave-one-out plot, also after a figure of the arms’ data', async () => {
+  const long = (name: string) => `${name} Collaborative Group for the Prevention of Wound Infections 2020`;
+  const rows: Counts = {};
+  for (const letter of 'ABCDEFGHIJKLMNOPQRSTUVWXYZ') rows[long(`${letter}ee`)] = [10, 20];
+  const { review } = await importFile(daemon, plotsOf(rows, 'Death'));
+  const { text } = await review.admin.get(`${review.path}/exports/manuscript.md`);
+  assert.match(text, /Data of analysis 1\.1\.$/m);
+  assert.match(text, /^\[?Figure \d+\S* shows the leave-one-out analysis/m);
+});
+
 test('trials without events are no copy of each other', async () => {
   const { reasons, paper } = await withoutCopy({ Lee: [0, 0], Kim: [0, 0] });
   assert.deepEqual(reasons, ['noAnalysis', 'noAnalysis']);

@@ -59,6 +59,7 @@ static void add_row_numbers(const struct evd_written_analysis *analysis, struct 
 static void add_leave_one_out(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
     const char *id = evd_builder_id(builder, "leave-one-out", analysis->id);
     if (analysis->leave_one_out.count == 0) return;
+    evd_builder_paragraph(builder); /* the figure before it ends in its caption */
     evd_builder_refer(builder, id);
     evd_builder_print(builder, " shows the leave-one-out analysis. ");
     (void)evd_builder_paged_figure(builder, id, EVD_FIGURE_FOREST, analysis->leave_one_out);
@@ -167,7 +168,7 @@ void evd_analysis_write_section(const struct evd_written_analyses *analyses, siz
                            evd_prose_count(builder, analysis->open_findings, "open problem", "open problems"));
     add_regression(analysis, builder);
     evd_subgroup_table_write_own(*analyses, at, builder);
-    /* Figures are numbered as they are written, so they follow the order of their citations. */
+    /* Figures are numbered as they are written, so write them in the order of their citations. */
     if (plotted_for(analysis) == analysis) evd_analysis_write_plot(analysis, EVD_FIGURE_FOREST, builder);
     evd_analysis_write_plot(analysis, EVD_FIGURE_BUBBLE, builder);
     evd_builder_begin_supplement(builder);
