@@ -20,6 +20,9 @@ story('an imported analysis is renamed, renumbered and copied, and never shows t
   assert.deepEqual([await name.inputValue(), await number.inputValue()], ['Death', '1.1']);
   await audit(page, 'analysis-number');
 
+  await name.fill('');
+  await name.pressSequentially('1.1 Death rate');
+  assert.equal(await name.inputValue(), '1.1 Death rate');
   await name.fill('2.5 Gy');
   await number.fill('2.1');
   await save();

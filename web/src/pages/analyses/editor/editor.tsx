@@ -35,8 +35,8 @@ import { RegressionFields } from './regression-fields';
 import { UnitFields } from './unit-fields';
 
 type Props = { source?: string; isCopy: boolean; list: Schemas['AnalysisList']; survey: Schemas['AnalysisProposals'] };
-/** `base` is the version that Save replaces. `number` is absent until the person types in its field. */
-type Draft = { base?: Analysis; input: Definition; number?: string };
+/** `base` is the version that Save replaces. `number` and `isNameTyped` are absent until the person types there. */
+type Draft = { base?: Analysis; input: Definition; number?: string; isNameTyped?: boolean };
 
 function firstDraft({ source, isCopy, list, survey }: Props, stored?: Analysis): Draft | undefined {
   const input = stored && withSortedNames(stored.definition, survey.outcomeSorting);
@@ -86,10 +86,12 @@ export function Editor(props: Props) {
     return source ? <Note tone="warn">This analysis no longer exists.</Note> : <NoData forms={survey.forms} />;
   const { base, input, number = base?.number ?? '' } = draft;
   const definition = applicable(input);
+  const name = draft.isNameTyped ? definition.name : editedName(definition.name, base);
   const suggested = !source && survey.arms.some((arm) => arm.new) ? survey.sorting : undefined;
   const onChange = (change: Partial<Definition>) =>
     setUnsent({
       ...draft,
+      isNameTyped: draft.isNameTyped || 'name' in change,
       input: withIds(changed(input, source ? change : withProposedModel(input, change), list), survey.forms),
     });
   const fields = { definition, survey, onChange };
@@ -124,7 +126,7 @@ export function Editor(props: Props) {
             '/analyses',
             {},
             {
-              definition: { ...sent, name: editedName(sent.name, base) },
+              definition: { ...sent, name },
               number: typed,
               clear: declined,
               sorting: suggested,
@@ -140,7 +142,7 @@ export function Editor(props: Props) {
       <fieldset disabled={action.busy}>
         <Card>
           <NameFields
-            name={editedName(definition.name, base)}
+            name={name}
             number={number}
             error={action.error}
             onName={(name) => onChange({ name })}
