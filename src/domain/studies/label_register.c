@@ -278,8 +278,8 @@ struct evd_labelled_study evd_label_register_add(struct evd_label_register *labe
 }
 
 /*
- * A record that no screening has included never changes the letter of one that is included. A plot reads only the
- * included ones, and must give them the same letters as the manuscript. So such a record's claim yields to them.
+ * A record of the last two ranks, such as an excluded one, never changes the letter of an included study. A plot reads
+ * only the included ones, and must give them the same letters as the manuscript. So such a record's claim yields.
  */
 static bool yields(const struct evd_label_claim *claim, uint32_t included_end) {
     return claim->rank > EVD_LABEL_SCREENED_IN && claim->wanted.number < included_end;

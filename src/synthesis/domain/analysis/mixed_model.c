@@ -11,8 +11,8 @@
 #include <assert.h>
 #include <math.h>
 
-#ifndef __clang__ /* GCC's analyzer forgets `column_count` between the loop that fills a vector and one that reads it. \
-                   */
+/* GCC's analyzer forgets `column_count` between the loop that fills a vector and one that reads it. */
+#ifndef __clang__
 #pragma GCC diagnostic ignored "-Wanalyzer-use-of-uninitialized-value"
 #endif
 
