@@ -73,7 +73,9 @@ static void locate(struct evd_page_analysis *analysis, const struct evd_manuscri
     analysis->plot_id = section->id;
     for (size_t i = 0; i < section->blocks.count; i++) {
         const struct evd_manuscript_figure *figure = section->blocks.items[i].figure;
-        if (figure != NULL && figure->kind.value == EVD_FIGURE_FOREST) analysis->plot_id = figure->id;
+        /* A leave-one-out plot and a figure of the arms' data are of this kind too, but name no analysis. */
+        if (figure != NULL && figure->kind.value == EVD_FIGURE_FOREST && !evd_uuid_is_nil(figure->analysis))
+            analysis->plot_id = figure->id;
     }
 }
 
