@@ -177,7 +177,7 @@ static void run_script(struct run *run) {
     const struct quoted file =
         quote(imports_id(step(run, &evd_command_upload_script_file, 0, 7, strdup("study_id,study")), "id"));
     run->arguments = NULL;
-    step(run, &evd_command_preview_run, 0, 4, json_of("{" FILES "}", file.text));
+    step(run, &evd_command_preview_run, 0, 5, json_of("{" FILES "}", file.text));
     step(run, &evd_command_update_synthesis, 0, 8,
          json_of("{'baseVersion':1,'definition':{" SCRIPT ",'run':{" FILES "}}}}", form.text, file.text));
     step(run, &evd_command_delete_synthesis, 0, 7, json_of("{'baseVersion':2}"));
