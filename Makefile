@@ -104,7 +104,10 @@ CFLAGS_tsan     = -O1 -DEVD_TEST=1 -fsanitize=thread -fno-omit-frame-pointer
 CFLAGS_coverage = -O0 -DEVD_TEST=1 --coverage
 CFLAGS_fuzz     = -O1 -DEVD_TEST=1 -fsanitize=address,undefined,fuzzer-no-link -fno-sanitize-recover=undefined -fno-omit-frame-pointer
 LDFLAGS_BASE    = -pie -Wl,-z,relro,-z,now -rdynamic
-LDFLAGS_test    := $(if $(shell command -v mold),-fuse-ld=mold)
+# mold is used only if it links a program. That of Debian 13 cannot read one of GCC 16's linker scripts.
+LDFLAGS_test    := $(shell command -v mold >/dev/null && program=$$(mktemp) && \
+                       { echo 'int main(void) {}' | $(CC) -x c -fuse-ld=mold -o "$$program" - 2>/dev/null && echo -fuse-ld=mold; \
+                         rm -f "$$program"; })
 LDFLAGS_quick    = $(LDFLAGS_test)
 LDFLAGS_asan     = $(LDFLAGS_test) -fsanitize=address,undefined
 LDFLAGS_tsan     = $(LDFLAGS_test) -fsanitize=thread
