@@ -39,7 +39,7 @@ static bool add_accented(char accent, struct evd_text *rest, struct evd_buffer *
     bool is_dotless = consume(&base, "\\");
     if (span_letters(head(base, 2)) == 0 || (is_dotless && span_letters(base) > 1)) return false;
     const size_t mark = find_any(evd_text_from(accents), (const char[]){accent, '\0'});
-    assert(mark < sizeof combining_marks / sizeof *combining_marks); /* the caller found it among the accents */
+    assert(mark < EVD_COUNT_OF(combining_marks)); /* the caller found it among the accents */
     utf8proc_int32_t points[] = {(uint8_t)base.bytes[0], combining_marks[mark], 0};
     utf8proc_ssize_t size = utf8proc_reencode(points, 2, UTF8PROC_COMPOSE);
     if (size > 0) evd_buffer_add(out, points, (size_t)size);
