@@ -63,6 +63,10 @@ size_t evd_budget_work_bytes(const struct evd_budget *budget) {
     return less(budget->held_bytes, budget->cache.held_bytes);
 }
 
+size_t evd_budget_spare_bytes(const struct evd_budget *budget) {
+    return budget->held_bytes <= budget->limit_bytes / 4 * 3 ? budget->limit_bytes / 10 : 0;
+}
+
 bool evd_budget_is_ample(const struct evd_budget_account *account) {
     return is_unlimited(account) || evd_budget_work_bytes(account->budget) < account->budget->limit_bytes / 8;
 }

@@ -7,6 +7,7 @@
 
 #include "evidenced/base/clock.h"
 #include "evidenced/store/backup.h"
+#include "evidenced/store/embedded.h"
 
 #include <assert.h>
 #include <unistd.h>
@@ -89,10 +90,17 @@ static void on_probe(uv_timer_t *timer) {
     daemon->probing = uv_queue_work(&daemon->loop, &daemon->probe, probe_works, probe_worked) == 0;
 }
 
+/* With only its own block cache, the store decompresses most records of a large review anew for each report. */
+static void lend_spare_memory(const struct evd_daemon *daemon) {
+    if (evd_config_store(daemon->config) == EVD_CONFIG_STORE_EMBEDDED)
+        evd_embedded_lend_memory(daemon->store, evd_budget_spare_bytes(&daemon->budget));
+}
+
 static void on_reap(uv_timer_t *timer) {
     struct evd_daemon *daemon = timer->data;
     for (int door = 0; door < EVD_DOOR_COUNT; door++)
         evd_http_server_reap(daemon->servers[door]);
+    lend_spare_memory(daemon);
 }
 
 static void on_key_watch(uv_timer_t *timer) {

@@ -68,6 +68,12 @@ struct evd_budget_account {
 /** What is held apart from the cache. */
 size_t evd_budget_work_bytes(const struct evd_budget *budget);
 
+/**
+ * What a cache outside the budget may use until it asks again: a tenth of the budget, while at most 3/4 are held. Only
+ * urgent work can then reach the memory that it uses.
+ */
+size_t evd_budget_spare_bytes(const struct evd_budget *budget);
+
 /* In these functions, `account` may be NULL for memory outside any budget. */
 
 /** Counts all that the account holds against a person. Only the first call has an effect. */

@@ -71,6 +71,9 @@ enum {
 struct evd_store *evd_embedded_open(const struct evd_embedded_options *options,
                                     char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
 
+/** Lets the block cache exceed `block_cache_bytes` by this much. A lower amount frees blocks at once. */
+void evd_embedded_lend_memory(struct evd_store *store, uint64_t size_bytes);
+
 struct evd_backup_report {
     FILE *listing;      /* set by the caller: gets a line for each damaged full text; may be NULL */
     bool has_inventory; /* without an inventory, a truncated copy can pass the check */

@@ -168,15 +168,22 @@ static struct evd_embedded *embedded_new(const struct evd_embedded_options *opti
     }
     store->base = (struct evd_store){.adapter = &embedded_adapter, .catalogue = options->catalogue};
     store->clock = options->clock;
+    store->block_cache_bytes = options->block_cache_bytes == 0 ? default_block_cache_bytes : options->block_cache_bytes;
     evd_database_options_init(
         &store->options, options->write_buffer_bytes == 0 ? default_write_buffer_bytes : options->write_buffer_bytes,
-        options->block_cache_bytes == 0 ? default_block_cache_bytes : options->block_cache_bytes);
+        store->block_cache_bytes);
     if (pthread_rwlock_init(&store->files_lock, NULL) != 0) abort();
     evd_conflicts_init(&store->recent_writes);
     evd_gate_init(&store->gate, options->clock);
     evd_space_init(&store->space, store->directory, store->clock,
                    options->free_bytes_floor == 0 ? EVD_LIMIT_STORE_FREE_BYTES : options->free_bytes_floor);
     return store;
+}
+
+void evd_embedded_lend_memory(struct evd_store *store, uint64_t size_bytes) {
+    assert(store->adapter == &embedded_adapter);
+    const struct evd_embedded *embedded = (const struct evd_embedded *)store;
+    rocksdb_cache_set_capacity(embedded->options.cache, embedded->block_cache_bytes + size_bytes);
 }
 
 static bool start_threads(struct evd_embedded *store, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {

@@ -302,6 +302,7 @@ struct evd_embedded {
     const struct evd_clock *clock;
     char *directory;
     struct evd_database_options options;
+    uint64_t block_cache_bytes; /* without what is lent to it */
     atomic_int format;
     struct evd_database database; /* changed by the recovery thread while nobody is inside the gate */
     struct evd_gate gate;

@@ -115,7 +115,21 @@ START_TEST(a_child_arena_uses_the_account_and_the_escape_of_its_owner) {
 }
 END_TEST
 
-EVD_TEST_MAIN("base: budget", a_person_who_holds_a_quarter_leaves_large_work_to_others,
+START_TEST(only_urgent_work_reaches_the_spare_memory) {
+    struct evd_budget budget = {.limit_bytes = 1000 * EVD_MIB, .held_bytes = 750 * EVD_MIB};
+    struct evd_budget_account small = {.budget = &budget, .is_never_large = true};
+    const size_t spare_bytes = evd_budget_spare_bytes(&budget);
+    ck_assert_uint_eq(spare_bytes, 100 * EVD_MIB);
+    while (evd_budget_take(&small, EVD_MIB))
+        ck_assert_uint_eq(evd_budget_spare_bytes(&budget), 0);
+    ck_assert_uint_le(budget.held_bytes + spare_bytes, budget.limit_bytes);
+    evd_budget_release(&small, small.held_bytes);
+    ck_assert_uint_eq(evd_budget_spare_bytes(&budget), spare_bytes);
+}
+END_TEST
+
+EVD_TEST_MAIN("base: budget", only_urgent_work_reaches_the_spare_memory,
+              a_person_who_holds_a_quarter_leaves_large_work_to_others,
               a_person_who_holds_an_eighth_in_small_amounts_gets_only_urgent_work, each_kind_of_work_has_its_ceiling,
               large_work_stays_admitted_until_it_holds_nothing, a_full_budget_leaves_enough_to_refuse_a_request,
               a_child_arena_uses_the_account_and_the_escape_of_its_owner)
