@@ -33,12 +33,16 @@ static bool has_votes(const struct evd_flow_profile *profile, const struct evd_s
     return evd_screening_has_begun(evd_screening_find(study, profile->head->base.id));
 }
 
-/* Where the study would stop if nobody had removed it. */
-static struct evd_screening_stop stop_of(const struct evd_flow_rules *rules, const struct evd_study *study,
-                                         struct evd_arena *arena) {
+static struct evd_position_facts facts_if_present(const struct evd_workflow *workflow, const struct evd_study *study,
+                                                  struct evd_arena *arena) {
+    if (study->removed == NULL) return evd_position_facts_of(workflow, study, arena);
     struct evd_study present = *study;
     present.removed = NULL;
-    const struct evd_position_facts facts = evd_position_facts_of(rules->workflow, &present, arena);
+    return evd_position_facts_of(workflow, &present, arena);
+}
+
+static struct evd_screening_stop stop_of(const struct evd_flow_rules *rules, const struct evd_study *study,
+                                         const struct evd_position_facts *facts, struct evd_arena *arena) {
     evd_uuid voted[EVD_LIMIT_SUMMARY_FORMS], included[EVD_LIMIT_SUMMARY_FORMS], excluded[EVD_LIMIT_SUMMARY_FORMS];
     struct evd_position_facts results = {
         .voted_under.items = voted, .included_by.items = included, .excluded_by.items = excluded};
@@ -47,18 +51,19 @@ static struct evd_screening_stop stop_of(const struct evd_flow_rules *rules, con
         const struct evd_profile *head = rules->profiles[i].head;
         const evd_uuid id = order.profiles[i] = head->base.id;
         if (!has_votes(&rules->profiles[i], study)) continue;
-        const int result = evd_screening_evaluate(evd_screening_find(study, id), head, arena)->final.value;
+        const enum evd_screening_result result = evd_screening_final(evd_screening_find(study, id), head);
         voted[results.voted_under.count++] = id;
         if (result == EVD_SCREENING_INCLUDED) included[results.included_by.count++] = id;
         if (result == EVD_SCREENING_EXCLUDED) excluded[results.excluded_by.count++] = id;
     }
-    return evd_screening_sequence_follow(&order, rules->workflow, &facts, &results, arena);
+    return evd_screening_sequence_follow(&order, rules->workflow, facts, &results, arena);
 }
 
+/* Where the study would be if nobody had removed it. */
 static struct evd_flow_result follow(const struct evd_flow_rules *rules, const struct evd_study *study,
-                                     struct evd_arena *arena) {
+                                     const struct evd_position_facts *facts, struct evd_arena *arena) {
     if (rules->count == 0) return (struct evd_flow_result){.key = EVD_FLOW_UNSCREENED};
-    const struct evd_screening_stop stop = stop_of(rules, study, arena);
+    const struct evd_screening_stop stop = stop_of(rules, study, facts, arena);
     const bool is_full_text = stop.step > 0 || !rules->screens;
     const bool awaits_report = study->retrieval.value == EVD_RETRIEVAL_SOUGHT && !is_full_text;
     struct evd_flow_result result = {.key = EVD_FLOW_NOT_RETRIEVED};
@@ -75,21 +80,22 @@ static struct evd_flow_result follow(const struct evd_flow_rules *rules, const s
     return result;
 }
 
-static bool is_in_results(const struct evd_workflow *workflow, const struct evd_study *study, struct evd_arena *arena) {
-    const struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
+static bool is_in_results(const struct evd_workflow *workflow, const struct evd_position_facts *facts,
+                          struct evd_arena *arena) {
     for (const struct evd_stage_rules *rules = workflow->stages; rules < workflow->stages + workflow->count; rules++)
         if (!evd_uuid_is_nil(rules->settings->form) &&
-            evd_position_counts(evd_position_in_results(workflow, rules->settings->form, &facts, arena)))
+            evd_position_counts(evd_position_in_results(workflow, rules->settings->form, facts, arena)))
             return true;
     return false;
 }
 
 struct evd_flow_result evd_flow_classify(const struct evd_flow_rules *rules, const struct evd_study *study,
                                          struct evd_arena *arena) {
-    struct evd_flow_result result = follow(rules, study, arena);
+    const struct evd_position_facts facts = facts_if_present(rules->workflow, study, arena);
+    struct evd_flow_result result = follow(rules, study, &facts, arena);
     bool is_dropped =
         result.key != EVD_FLOW_INCLUDED && result.key != EVD_FLOW_UNSCREENED && result.key != EVD_FLOW_UNASSESSED;
-    result.is_still_extracted = is_dropped && is_in_results(rules->workflow, study, arena);
+    result.is_still_extracted = is_dropped && study->removed == NULL && is_in_results(rules->workflow, &facts, arena);
     if (study->removed == NULL) return result;
     bool was_screened = false;
     for (size_t i = 0; i < rules->count; i++)

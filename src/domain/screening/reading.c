@@ -61,7 +61,7 @@ enum evd_screening_result evd_model_run_result(const struct evd_model_run *run, 
         const struct evd_profile *profile = workflow->stages[i].profile;
         if (profile == NULL || profile->published_seq == 0 || !evd_uuid_equal(profile->base.id, run->profile)) continue;
         const struct evd_profile_summary *entry = evd_screening_find(study, run->profile);
-        return (enum evd_screening_result)evd_screening_evaluate(entry, profile, arena)->final.value;
+        return evd_screening_final(entry, profile);
     }
     return EVD_SCREENING_PENDING;
 }

@@ -164,18 +164,24 @@ static enum evd_screening_result result_of(const struct evd_vote *vote) {
     return vote->verdict.value == EVD_VERDICT_INCLUDE ? EVD_SCREENING_INCLUDED : EVD_SCREENING_EXCLUDED;
 }
 
-static bool is_adjudicated(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
-    if (entry->merge_conflict != NULL && entry->adjudication != NULL &&
-        evd_uuid_equal(entry->adjudication->decision, entry->merge_conflict->void_adjudication))
-        return false;
-    if (entry->adjudication != NULL && evd_vote_is_rechecked(entry->adjudication, profile)) return false;
+/* Are these the votes that count? */
+static bool counts_exactly(const struct evd_profile_summary *entry, const struct evd_profile *profile,
+                           struct evd_uuids decisions) {
     size_t counted = 0;
     for (size_t i = 0; i < entry->votes.count; i++) {
         if (!evd_vote_counts(&entry->votes.items[i], profile)) continue;
-        if (!evd_uuids_contain(entry->adjudicated_inputs, entry->votes.items[i].decision)) return false;
+        if (!evd_uuids_contain(decisions, entry->votes.items[i].decision)) return false;
         counted++;
     }
-    return entry->adjudication != NULL && counted == entry->adjudicated_inputs.count;
+    return counted == decisions.count;
+}
+
+static bool is_adjudicated(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
+    if (entry->adjudication == NULL || evd_vote_is_rechecked(entry->adjudication, profile)) return false;
+    if (entry->merge_conflict != NULL &&
+        evd_uuid_equal(entry->adjudication->decision, entry->merge_conflict->void_adjudication))
+        return false;
+    return counts_exactly(entry, profile, entry->adjudicated_inputs);
 }
 
 static bool awaits_tie_break(const struct evd_profile *profile, const struct evd_screening_outcome *tally) {
@@ -190,26 +196,38 @@ static bool contradicts_overrule(const struct evd_profile_summary *entry, const 
            candidate != result_of(entry->adjudication);
 }
 
+/* The outcome without its inputs. */
+static struct evd_screening_outcome outcome_of(const struct evd_profile_summary *entry,
+                                               const struct evd_profile *profile) {
+    struct evd_screening_outcome outcome = tally_of(entry, profile);
+    enum evd_screening_result candidate = candidate_of(entry, profile, &outcome);
+    if (entry->merge_conflict != NULL && counts_exactly(entry, profile, entry->merge_conflict->inputs))
+        candidate = EVD_SCREENING_CONFLICT;
+    outcome.final = outcome.candidate = evd_name_of(candidate);
+    if (is_adjudicated(entry, profile)) {
+        outcome.final = evd_name_of(result_of(entry->adjudication));
+        outcome.adjudication = entry->adjudication->decision;
+        if (candidate == EVD_SCREENING_PENDING) outcome.needed = (int64_t)entry->adjudicated_inputs.count;
+    } else if (awaits_tie_break(profile, &outcome) || contradicts_overrule(entry, profile, candidate)) {
+        outcome.final = evd_name_of(EVD_SCREENING_CONFLICT);
+    }
+    return outcome;
+}
+
+enum evd_screening_result evd_screening_final(const struct evd_profile_summary *entry,
+                                              const struct evd_profile *profile) {
+    return (enum evd_screening_result)outcome_of(entry, profile).final.value;
+}
+
 struct evd_screening_outcome *evd_screening_evaluate(const struct evd_profile_summary *entry,
                                                      const struct evd_profile *profile, struct evd_arena *arena) {
     struct evd_screening_outcome *outcome = EVD_NEW(arena, struct evd_screening_outcome);
-    *outcome = tally_of(entry, profile);
+    *outcome = outcome_of(entry, profile);
     outcome->inputs.items = EVD_NEW_ARRAY(arena, evd_uuid, entry->votes.count);
     for (size_t i = 0; i < entry->votes.count; i++)
         if (evd_vote_counts(&entry->votes.items[i], profile))
             outcome->inputs.items[outcome->inputs.count++] = entry->votes.items[i].decision;
     evd_uuids_sort(outcome->inputs);
-    enum evd_screening_result candidate = candidate_of(entry, profile, outcome);
-    if (entry->merge_conflict != NULL && evd_uuids_match(outcome->inputs, entry->merge_conflict->inputs))
-        candidate = EVD_SCREENING_CONFLICT;
-    outcome->final = outcome->candidate = evd_name_of(candidate);
-    if (is_adjudicated(entry, profile)) {
-        outcome->final = evd_name_of(result_of(entry->adjudication));
-        outcome->adjudication = entry->adjudication->decision;
-        if (candidate == EVD_SCREENING_PENDING) outcome->needed = (int64_t)outcome->inputs.count;
-    } else if (awaits_tie_break(profile, outcome) || contradicts_overrule(entry, profile, candidate)) {
-        outcome->final = evd_name_of(EVD_SCREENING_CONFLICT);
-    }
     return outcome;
 }
 

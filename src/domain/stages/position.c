@@ -33,7 +33,7 @@ struct evd_position_facts evd_position_facts_of(const struct evd_workflow *workf
         const struct evd_profile *profile = profile_of(workflow, entry->profile);
         if (profile == NULL) continue;
         facts.voted_under.items[facts.voted_under.count++] = entry->profile;
-        int result = evd_screening_evaluate(entry, profile, arena)->final.value;
+        const enum evd_screening_result result = evd_screening_final(entry, profile);
         if (result == EVD_SCREENING_INCLUDED) EVD_LIST_PUT(arena, facts.included_by, NULL, &entry->profile);
         if (result == EVD_SCREENING_EXCLUDED) EVD_LIST_PUT(arena, facts.excluded_by, NULL, &entry->profile);
     }
@@ -77,13 +77,16 @@ static bool has_chain(struct search *search, evd_uuid profile) {
 static enum evd_position chain_of(const struct evd_workflow *workflow, const struct evd_position_facts *facts,
                                   evd_uuid profile, struct evd_arena *arena) {
     if (evd_uuid_is_nil(profile)) return EVD_POSITION_OPEN;
-    unsigned char usual[USUAL_STAGES] = {UNVISITED}; /* counting a project allocates nothing for each study */
-    struct search search = {.workflow = workflow, .facts = facts, .least = EVD_POSITION_OPEN, .visits = usual};
+    unsigned char usual[USUAL_STAGES]; /* counting a project allocates nothing for each study */
+    struct search search = {.workflow = workflow, .facts = facts, .visits = usual};
     if (workflow->count > USUAL_STAGES) search.visits = EVD_NEW_ARRAY(arena, unsigned char, workflow->count);
-    if (has_chain(&search, profile)) return EVD_POSITION_OPEN;
-    memset(search.visits, UNVISITED, workflow->count);
-    search.least = EVD_POSITION_WAITING;
-    return has_chain(&search, profile) ? EVD_POSITION_WAITING : EVD_POSITION_EXCLUDED;
+    /* No chain is better than the profile's own result. */
+    for (search.least = evd_position_by_result(facts, profile); search.least != EVD_POSITION_EXCLUDED;
+         search.least = search.least == EVD_POSITION_OPEN ? EVD_POSITION_WAITING : EVD_POSITION_EXCLUDED) {
+        memset(search.visits, UNVISITED, workflow->count);
+        if (has_chain(&search, profile)) break;
+    }
+    return search.least;
 }
 
 static bool is_set_aside(const struct evd_settings_version *settings, const struct evd_position_facts *facts) {

@@ -54,6 +54,10 @@ int64_t evd_agreement_quorum(const struct evd_agreement *agreement);
 struct evd_screening_outcome *evd_screening_evaluate(const struct evd_profile_summary *entry,
                                                      const struct evd_profile *profile, struct evd_arena *arena);
 
+/** Only that outcome's final result. */
+enum evd_screening_result evd_screening_final(const struct evd_profile_summary *entry,
+                                              const struct evd_profile *profile);
+
 /** The author of the only vote that counts, while the study awaits a second; otherwise nil. No verdict affects it. */
 evd_uuid evd_screening_first_voter(const struct evd_study *study, const struct evd_profile *profile,
                                    struct evd_arena *arena);
