@@ -126,7 +126,7 @@ arch-check:
 PURE    = $(patsubst %.c,$(O)/%.o,$(filter src/domain/% src/formats/% src/synthesis/domain/% src/synthesis/formats/%,$(LIB_SRCS)) \
                                   $(wildcard src/migrations/readers/*.c src/synthesis/migrations/readers/*.c))
 FRIENDS = $(patsubst %.c,$(O)/%.o,$(filter src/records/%,$(LIB_SRCS))) \
-          $(foreach f,arena buffer clock printable rounding sha256 stamp text uuid uuid_map,$(O)/src/base/$f.o)
+          $(foreach f,arena buffer clock printable rounding sha256 stamp table_key text uuid uuid_map,$(O)/src/base/$f.o)
 
 # pure-check: do the compiled rules import no I/O, clock or allocator?
 pure-check: $(PURE) $(FRIENDS)

@@ -1,6 +1,7 @@
 #include "evidenced/workflow/doubtful_merges.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/base/table_key.h"
 #include "evidenced/domain/references/identity_holder.h"
 #include "evidenced/domain/references/merge.h"
 #include "evidenced/records/list.h"
@@ -79,8 +80,9 @@ static evd_uuid suspects_key(evd_uuid copy, const struct evd_citation *const *ci
         ids[2 * i] = citations[i]->base.id;
         ids[2 * i + 1] = citations[i]->study;
     }
-    const struct evd_text parts[] = {evd_uuid_part(&copy), {(const char *)ids, 2 * count * sizeof *ids}};
-    return evd_uuid_derive("suspectMatches", parts, EVD_COUNT_OF(parts));
+    const struct evd_text parts[] = {
+        EVD_TEXT("suspectMatches"), evd_uuid_part(&copy), {(const char *)ids, 2 * count * sizeof *ids}};
+    return evd_table_key(parts, EVD_COUNT_OF(parts));
 }
 
 /*

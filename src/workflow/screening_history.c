@@ -1,5 +1,6 @@
 #include "evidenced/workflow/screening_history.h"
 
+#include "evidenced/base/table_key.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
@@ -263,8 +264,7 @@ size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *pr
     for (size_t i = 0; i < count; i++) {
         const struct evd_decision *vote = history.items[i].record;
         struct evd_text verdict = evd_name_text(&evd_names_verdict, vote->verdict);
-        (*ret_ratings)[i] =
-            (struct evd_rating){vote->author, evd_uuid_derive("verdict", &verdict, 1), verdict, vote->with_token};
+        (*ret_ratings)[i] = (struct evd_rating){vote->author, evd_table_key(&verdict, 1), verdict, vote->with_token};
         doubts.is_informed |= has_early_informed_vote(all.items, all.count, vote->base.stamp);
         if (ret_doubts != NULL)
             doubts.is_unknown |= evd_vote_class_read(call, vote, colleague_since(all.items, all.count, vote)) !=

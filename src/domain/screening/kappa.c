@@ -1,6 +1,7 @@
 #include "evidenced/domain/screening/kappa.h"
 
-#include "evidenced/records/keys.h"
+#include "evidenced/base/array.h"
+#include "evidenced/base/table_key.h"
 
 #include <math.h>
 
@@ -26,23 +27,17 @@ size_t evd_submissions_select(struct evd_submission *submissions, size_t count, 
     return 0;
 }
 
-static evd_uuid key_of(evd_uuid owner, evd_uuid member) {
-    return evd_made_id("rating", owner, member, 0);
-}
-
 /* Zeroed on first use. */
 static void *counter(const struct evd_rating_table *table, evd_uuid key, size_t size_bytes) {
-    void *found = evd_uuid_map_get(table->counters, key);
-    if (found != NULL) return found;
-    found = evd_arena_alloc(table->counters->arena, size_bytes);
-    evd_uuid_map_put(table->counters, key, found);
-    return found;
+    return evd_uuid_map_ensure(table->counters, key, size_bytes);
 }
 
 /* Returns whether they agree. */
 static bool add_pair(struct evd_rating_table *table, const struct evd_rating *first, const struct evd_rating *second) {
     struct evd_arena *arena = table->counters->arena;
-    evd_uuid id = key_of(table->id, key_of(first->rater, second->rater)), row_id = key_of(id, first->category);
+    const struct evd_text parts[] = {evd_uuid_part(&table->id), evd_uuid_part(&first->rater),
+                                     evd_uuid_part(&second->rater)};
+    const evd_uuid id = evd_table_key(parts, EVD_COUNT_OF(parts)), row_id = evd_table_key_of_pair(id, first->category);
     struct evd_rater_pair *pair = counter(table, id, sizeof *pair);
     if (pair->items == 0) {
         *pair = (struct evd_rater_pair){.first = first->rater, .second = second->rater, .next = table->pairs};
@@ -53,14 +48,14 @@ static bool add_pair(struct evd_rating_table *table, const struct evd_rating *fi
         int64_t first, second;
     };
     struct margin *row = counter(table, row_id, sizeof *row);
-    struct margin *column = counter(table, key_of(id, second->category), sizeof *column);
+    struct margin *column = counter(table, evd_table_key_of_pair(id, second->category), sizeof *column);
     pair->items++;
     pair->agreed += row == column;
     row->first++;
     pair->margin_products += row->second + column->first;
     column->second++;
     if (first->name.size_bytes > 0 && second->name.size_bytes > 0) {
-        struct evd_rating_cell *cell = counter(table, key_of(row_id, second->category), sizeof *cell);
+        struct evd_rating_cell *cell = counter(table, evd_table_key_of_pair(row_id, second->category), sizeof *cell);
         if (cell->n++ == 0) {
             *cell = (struct evd_rating_cell){evd_text_copy(arena, first->name), evd_text_copy(arena, second->name), 1,
                                              pair->cells};
@@ -75,7 +70,7 @@ void evd_rating_table_add(struct evd_rating_table *table, const struct evd_ratin
     if (count < 2) return;
     size_t pairs = count * (count - 1) / 2, agreeing = 0;
     for (size_t i = 0; i < count; i++) {
-        int64_t *total = counter(table, key_of(table->id, ratings[i].category), sizeof *total);
+        int64_t *total = counter(table, evd_table_key_of_pair(table->id, ratings[i].category), sizeof *total);
         table->squared_totals += 2 * (*total)++ + 1;
         for (size_t other = 0; other < count; other++)
             if (evd_uuid_compare(ratings[i].rater, ratings[other].rater) < 0)

@@ -1,6 +1,7 @@
 /* The letters that tell namesakes apart, and the order of labels. */
 #include "evidenced/base/arena.h"
 #include "evidenced/base/ascii.h"
+#include "evidenced/base/table_key.h"
 #include "evidenced/domain/fold.h"
 #include "evidenced/domain/studies/study_label.h"
 
@@ -122,7 +123,7 @@ static evd_uuid key_of(struct evd_text label, struct evd_arena *scratch) {
     char *lowered = evd_arena_alloc(scratch, label.size_bytes);
     for (size_t i = 0; i < label.size_bytes; i++)
         lowered[i] = evd_ascii_lower(label.bytes[i]);
-    const evd_uuid key = evd_uuid_derive("label", &(struct evd_text){lowered, label.size_bytes}, 1);
+    const evd_uuid key = evd_table_key(&(struct evd_text){lowered, label.size_bytes}, 1);
     evd_arena_rewind(scratch, mark);
     return key;
 }

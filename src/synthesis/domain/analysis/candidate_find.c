@@ -1,4 +1,5 @@
 #include "evidenced/base/array.h"
+#include "evidenced/base/table_key.h"
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
@@ -203,7 +204,7 @@ static evd_uuid key_of(const struct search *search, const struct evd_candidate *
     if (result->type == EVD_RESULT_ESTIMATE && result->effect == 0 && !search->parts_estimates)
         kind.variant = evd_uuid_nil();
     const struct evd_text parts[] = {{(const char *)experiment, sizeof experiment}, {(const char *)&kind, sizeof kind}};
-    return evd_uuid_derive("candidate", parts, isinf(candidate->rank) ? 1 : EVD_COUNT_OF(parts));
+    return evd_table_key(parts, isinf(candidate->rank) ? 1 : EVD_COUNT_OF(parts));
 }
 
 static evd_uuid key_of_arm(evd_uuid subject, const struct evd_study_arm *arm) {

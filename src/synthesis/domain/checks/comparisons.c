@@ -1,6 +1,8 @@
 #include "evidenced/synthesis/domain/checks/comparisons.h"
 
+#include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/base/table_key.h"
 #include "evidenced/domain/forms/result_name.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
@@ -58,7 +60,9 @@ static struct evd_compared_outcome *outcome_of(struct evd_comparison_checks *com
 }
 
 static evd_uuid key_of(const struct addition *to, enum list list, evd_uuid name_id) {
-    return evd_made_id("comparedName", to->outcome->key, name_id, list);
+    const struct evd_text parts[] = {
+        evd_uuid_part(&to->outcome->key), evd_uuid_part(&name_id), {(const char *)&list, sizeof list}};
+    return evd_table_key(parts, EVD_COUNT_OF(parts));
 }
 
 static void add_name(const struct addition *to, enum list list, struct evd_text text, evd_uuid name_id,

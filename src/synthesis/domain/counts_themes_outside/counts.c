@@ -2,6 +2,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/printable.h"
+#include "evidenced/base/table_key.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/count_values.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
@@ -24,7 +25,7 @@ struct category {
 struct dimension {
     struct evd_counted_axis bound;
     struct evd_text label;
-    struct evd_uuid_map by_id;
+    struct evd_uuid_map by_key;
     struct category *categories;
     size_t count, most;
     size_t entries;         /* the sum of the categories' studies */
@@ -43,7 +44,7 @@ struct evd_study_tally {
     struct evd_arena *arena;
     struct dimension dimensions[2];
     size_t dimension_count;
-    struct evd_uuid_map cells_by_id;
+    struct evd_uuid_map cells_by_key;
     struct cell *cells;
     size_t cell_count, entries, study_count, inapplicable;
     bool is_of_pairs;
@@ -56,8 +57,8 @@ struct evd_study_tally {
 /* NULL if the dimension is full. */
 static struct category *category_of(struct evd_study_tally *tally, struct dimension *dimension,
                                     const struct evd_count_value *value) {
-    const evd_uuid id = evd_uuid_derive("countCategory", &value->key, 1);
-    struct category *category = evd_uuid_map_get(&dimension->by_id, id);
+    const evd_uuid key = evd_table_key(&value->key, 1);
+    struct category *category = evd_uuid_map_get(&dimension->by_key, key);
     if (category != NULL) return category;
     if (value->gap == EVD_COUNT_ANSWERED && dimension->count >= dimension->most) {
         tally->problem = evd_text_print(
@@ -69,13 +70,13 @@ static struct category *category_of(struct evd_study_tally *tally, struct dimens
     }
     category = EVD_NEW(tally->arena, struct category);
     *category = (struct category){.next = dimension->categories,
-                                  .id = id,
+                                  .id = evd_uuid_derive("countCategory", &value->key, 1),
                                   .label = evd_text_copy(tally->arena, value->label),
                                   .gap = value->gap,
                                   .order = value->order};
     dimension->categories = category;
     dimension->count += value->gap == EVD_COUNT_ANSWERED;
-    evd_uuid_map_put(&dimension->by_id, id, category);
+    evd_uuid_map_put(&dimension->by_key, key, category);
     return category;
 }
 
@@ -96,7 +97,7 @@ static void add_dimension(struct evd_study_tally *tally, const struct evd_count_
                            .most = most,
                            .lowest = NAN,
                            .highest = NAN};
-    evd_uuid_map_init(&dimension->by_id, tally->arena, EXPECTED_CATEGORIES);
+    evd_uuid_map_init(&dimension->by_key, tally->arena, EXPECTED_CATEGORIES);
     const struct evd_count_values offered = evd_count_values_offered(&dimension->bound, tally->arena);
     /* A long list, such as that of all countries, shows only the options that were chosen. */
     for (size_t i = 0; i < offered.count && offered.count <= EVD_MOST_COUNT_COLUMNS; i++)
@@ -108,7 +109,7 @@ struct evd_study_tally *evd_study_tally_new(const struct evd_count_definition *c
     assert(counts->rows != NULL);
     struct evd_study_tally *tally = EVD_NEW(arena, struct evd_study_tally);
     tally->arena = arena;
-    evd_uuid_map_init(&tally->cells_by_id, arena, EXPECTED_CELLS);
+    evd_uuid_map_init(&tally->cells_by_key, arena, EXPECTED_CELLS);
     evd_buffer_init(&tally->uncounted, arena, sizeof(struct evd_synthesis_study));
     if (form == NULL) {
         tally->problem = EVD_TEXT("No stage has the form of this count. Choose another form.");
@@ -200,12 +201,14 @@ static const struct category *count_in(struct evd_study_tally *tally, struct dim
 
 static struct cell *cell_of(struct evd_study_tally *tally, const struct category *row, const struct category *column) {
     const struct evd_text parts[] = {evd_uuid_part(&row->id), evd_uuid_part(column == NULL ? &row->id : &column->id)};
-    const evd_uuid id = evd_uuid_derive("countCell", parts, column == NULL ? 1 : 2);
-    struct cell *cell = evd_uuid_map_get(&tally->cells_by_id, id);
+    const size_t count = column == NULL ? 1 : 2;
+    const evd_uuid key = evd_table_key(parts, count);
+    struct cell *cell = evd_uuid_map_get(&tally->cells_by_key, key);
     if (cell != NULL) return cell;
     cell = EVD_NEW(tally->arena, struct cell);
-    *cell = (struct cell){.next = tally->cells, .id = id, .row = row, .column = column};
-    evd_uuid_map_put(&tally->cells_by_id, id, cell);
+    *cell = (struct cell){
+        .next = tally->cells, .id = evd_uuid_derive("countCell", parts, count), .row = row, .column = column};
+    evd_uuid_map_put(&tally->cells_by_key, key, cell);
     tally->cell_count++;
     return tally->cells = cell;
 }

@@ -2,6 +2,7 @@
 
 #include "domain/forms/answer_bound.h"
 #include "evidenced/base/arena.h"
+#include "evidenced/base/table_key.h"
 #include "evidenced/domain/forms/result_name.h"
 #include "synthesis/domain/results/arm_results.h"
 #include "synthesis/domain/results/overlap.h"
@@ -268,9 +269,13 @@ struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, 
 static struct evd_text spelling_of(struct evd_spellings *spellings, enum evd_measure measure, struct evd_text name,
                                    struct evd_arena *scratch) {
     if (name.size_bytes == 0) return name;
-    struct evd_text *first =
-        EVD_UUID_MAP_ENSURE(&spellings->by_key, evd_result_name_id(measure, name, scratch), struct evd_text);
+    /* Most names recur byte for byte, so each is also listed as it was written, which needs no folding. */
+    const evd_uuid written = evd_table_key((struct evd_text[]){{(const char *)&measure, sizeof measure}, name}, 2);
+    struct evd_text *first = evd_uuid_map_get(&spellings->by_key, written);
+    if (first != NULL) return *first;
+    first = EVD_UUID_MAP_ENSURE(&spellings->by_key, evd_result_name_id(measure, name, scratch), struct evd_text);
     if (first->size_bytes == 0) *first = evd_text_copy(spellings->by_key.arena, name);
+    evd_uuid_map_put(&spellings->by_key, written, first);
     return *first;
 }
 

@@ -2,7 +2,7 @@
 #include "evidenced/synthesis/domain/results/hints.h"
 
 #include "evidenced/base/array.h"
-#include "evidenced/base/sha256.h"
+#include "evidenced/base/table_key.h"
 #include "evidenced/base/uuid_map.h"
 
 #include <assert.h>
@@ -300,7 +300,7 @@ static void find_twin(struct evd_uuid_map *seen, struct evd_hint_row *row) {
     const struct evd_text parts[] = {evd_uuid_part(&row->outcome),
                                      {(const char *)row->arms, sizeof row->arms},
                                      {(const char *)others, sizeof others}};
-    const evd_uuid key = evd_uuid_derive("numbers", parts, 3);
+    const evd_uuid key = evd_table_key(parts, EVD_COUNT_OF(parts));
     const struct evd_hint_row *first = evd_uuid_map_get(seen, key);
     if (first == NULL) evd_uuid_map_put(seen, key, row);
     if (first == NULL || first->study == row->study || row->hint != EVD_NO_HINT) return;
@@ -346,19 +346,19 @@ static void compare_with_peers(struct evd_hint_row *const *sorted, size_t count)
  * the others.
  */
 static evd_uuid memo_key_of(struct evd_hint_row *const *sorted, size_t count) {
-    struct evd_sha256_running running;
-    evd_sha256_begin(&running);
+    evd_uuid key = evd_table_key(&EVD_TEXT("hints"), 1);
     for (size_t i = 0; i < count; i++) {
         const struct evd_hint_row *row = sorted[i];
         const evd_uuid names[] = {row->outcome, row->time, row->unit, row->comparison};
         const double numbers[] = {(double)row->study, row->type,     row->scale, row->direction,
                                   row->estimate,      row->variance, row->hint};
-        evd_sha256_add(&running, names, sizeof names);
-        evd_sha256_add(&running, numbers, sizeof numbers);
-        evd_sha256_add(&running, row->arms, sizeof row->arms);
+        const struct evd_text parts[] = {evd_uuid_part(&key),
+                                         {(const char *)names, sizeof names},
+                                         {(const char *)numbers, sizeof numbers},
+                                         {(const char *)row->arms, sizeof row->arms}};
+        key = evd_table_key(parts, EVD_COUNT_OF(parts));
     }
-    const struct evd_sha256 digest = evd_sha256_so_far(&running);
-    return evd_uuid_derive("hints", &(struct evd_text){(const char *)digest.bytes, sizeof digest.bytes}, 1);
+    return key;
 }
 
 static void compare_or_recall(struct evd_hint_row *const *sorted, size_t count, const struct evd_memo *memo,
