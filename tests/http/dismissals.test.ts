@@ -5,6 +5,7 @@ import { pooled } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { counts, Meanings } from './support/meaning.js';
+import { withUnusableMedian } from './support/unusable.js';
 
 const reason = 'Intended';
 
@@ -44,4 +45,19 @@ test('an open finding has its key as its id before the activation too', async (c
   await made.post('checks/accept', { findingId: id, reason });
   await rename('Mortality');
   assert.deepEqual([(await finding()).id, (await finding()).accepted?.reason], [key, reason]);
+});
+
+test('a dismissal of unusable numbers covers only their fault and their arm', async (context) => {
+  const daemon = await Daemon.start();
+  context.after(() => daemon.done());
+  const { made, finding } = await withUnusableMedian(daemon);
+  const state = async () => [(await finding()).fact, (await finding()).accepted?.reason];
+  await made.post('checks/accept', { findingId: (await finding()).id, reason });
+
+  await made.renameArms(0, { Drug: 'Aspirin' });
+  assert.deepEqual(await state(), ['Not converted in Aspirin: the median is outside its quartiles.', reason]);
+  await made.correct(0, { median: { 10: '3' }, q3: { 9: '3' } });
+  assert.deepEqual(await state(), ['Not converted in Aspirin: the quartiles or the range have no width.', undefined]);
+  await made.correct(0, { median: { 8: '12' }, q3: { 3: '9' } });
+  assert.deepEqual(await state(), ['Not converted in Placebo: the median is outside its quartiles.', undefined]);
 });

@@ -70,8 +70,9 @@ static evd_uuid group_of(struct evd_checklist_case observed) {
 }
 
 static void add_case(struct evd_finding_ids *ids, const struct evd_checklist_case *observed) {
-    evd_checklist_add_id(&ids->key, key_of(observed));
-    evd_old_id_add(&ids->old_id, observed);
+    const evd_uuid key = key_of(observed), problems = observed->problems;
+    evd_checklist_add_id(&ids->key, evd_uuid_is_nil(problems) ? key : evd_made_id("problems", key, problems, 0));
+    evd_old_ids_add(ids, observed, key);
 }
 
 static struct evd_text kept(struct evd_text text, struct evd_arena *arena) {

@@ -1,4 +1,4 @@
-/* Needed for dismissals of releases up to 0.8.0. */
+/* Needed for dismissals of releases up to 0.9.0. */
 #include "evidenced/migrations/readers/old_finding_ids.h"
 
 #include "evidenced/records/keys.h"
@@ -17,14 +17,15 @@ static evd_uuid digest_of(const struct evd_checklist_case *observed, bool is_of_
     return evd_uuid_derive(evd_checklist_kinds[observed->kind].name, parts, is_of_group ? 3 : 5);
 }
 
-void evd_old_id_add(evd_uuid *old_id, const struct evd_checklist_case *observed) {
-    evd_checklist_add_id(old_id, digest_of(observed, false));
+void evd_old_ids_add(struct evd_finding_ids *ids, const struct evd_checklist_case *observed, evd_uuid key) {
+    evd_checklist_add_id(&ids->old_id, digest_of(observed, false));
+    evd_checklist_add_id(&ids->old_key, key);
 }
 
 const evd_uuid *evd_old_groups_add(struct evd_uuid_map *groups, const struct evd_checklist_case *observed) {
     if (!evd_checklist_kinds[observed->kind].is_grouped) return NULL;
     evd_uuid *old_id = EVD_UUID_MAP_ENSURE(groups, digest_of(observed, true), evd_uuid);
-    evd_old_id_add(old_id, observed);
+    evd_checklist_add_id(old_id, digest_of(observed, false));
     return old_id;
 }
 

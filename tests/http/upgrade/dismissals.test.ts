@@ -5,6 +5,7 @@ import type { Schemas } from '../support/caller.js';
 import { ADJUSTED, ESTIMATE_QUESTIONS, estimates, study } from '../support/observational.js';
 import { reviewOf } from '../support/outcome-form.js';
 import { body } from '../support/screening.js';
+import { withUnusableMedian } from '../support/unusable.js';
 import { testUpgrade, upgrade } from '../support/upgrade.js';
 
 testUpgrade(
@@ -40,3 +41,15 @@ testUpgrade(
     );
   },
 );
+
+testUpgrade('a dismissal of unusable numbers still holds', { from: ['0.9.0'] }, async ({ daemon }) => {
+  const { made, finding } = await withUnusableMedian(daemon);
+  const findingId = (await finding()).id;
+  await made.post('checks/accept', { findingId, reason: 'As printed' });
+
+  await upgrade(daemon);
+  await made.renameArms(0, { Drug: 'Aspirin' });
+  assert.deepEqual([(await finding()).id, (await finding()).accepted?.reason], [findingId, 'As printed']);
+  await made.post('checks/reopen', { findingId });
+  assert.equal((await finding()).accepted, undefined);
+});

@@ -3,7 +3,7 @@
  *
  * A finding's *key* is a digest of its cases, in any order: of their kind, their cause, the ids of their subjects, and
  * the numbers whose change should reopen it. A dismissal stores the key, so it ends when one of those changes, and
- * outlasts every rename and rewording. So put no name and no sentence into a case's `cause`, `subjects` or `facts`.
+ * outlasts every rename and rewording. So put no name and no sentence into a case's `cause` or digests.
  *
  * The cases of a grouped kind are one finding if they have the same cause, stage, form or analysis, and subjects. So
  * those must determine the detail. Other cases are one finding only if they have the same key.
@@ -41,6 +41,7 @@ struct evd_checklist_case {
     const char *cause; /* static: a code that tells the findings of one kind apart */
     evd_uuid subjects; /* a digest of the ids and numbers behind what the detail names */
     evd_uuid facts;    /* a digest of whatever else it rests on */
+    evd_uuid problems; /* more facts, which are in no id of old_finding_ids.h */
     evd_uuid
         likeness; /* groups it instead of `subjects`, where each study has its own: a digest of codes and typed names */
     struct evd_text heading; /* such as an analysis's name; the finding's detail is "HEADING: DETAIL" */
@@ -58,6 +59,7 @@ struct evd_checklist_case {
 
 struct evd_finding_ids {
     evd_uuid key, old_id;
+    evd_uuid old_key;  /* the key without its cases' `problems` */
     evd_uuid joint_id; /* the old id of a finding that also held other cases, or nil */
 };
 

@@ -7,14 +7,17 @@
  *
  * Those releases also grouped the cases that read the same. Records nearly always give the same groups. Where they
  * divide one, its old id still dismisses each part.
+ *
+ * Release 0.9.0 stored the *old key*, which lacks a case's `problems`. Its record does not say which problem was seen,
+ * so it covers any that has the same reason, until somebody reopens it.
  */
 #ifndef EVIDENCED_MIGRATIONS_READERS_OLD_FINDING_IDS_H
 #define EVIDENCED_MIGRATIONS_READERS_OLD_FINDING_IDS_H
 
 #include "evidenced/domain/overview/checklist.h"
 
-/** Adds a case to its finding's old id, which starts as nil. */
-void evd_old_id_add(evd_uuid *old_id, const struct evd_checklist_case *observed);
+/** Adds a case to its finding's old id and old key, which start as nil. `key` is the case's without its problems. */
+void evd_old_ids_add(struct evd_finding_ids *ids, const struct evd_checklist_case *observed, evd_uuid key);
 
 /** Adds a case to the group that those releases put it in. Returns that group's old id, which later cases change. NULL
  * if the kind is not grouped. */

@@ -37,6 +37,30 @@ static void read_batch(struct evd_call *call, const struct evd_finding_ids *find
     if (has_lead) evd_reader_fetch(call);
 }
 
+static bool needs_old_key(const struct evd_finding_ids *finding, const struct evd_dismissal *found) {
+    return found->acceptance == NULL && !evd_uuid_is_nil(finding->old_key) &&
+           !evd_uuid_equal(finding->old_key, finding->key);
+}
+
+static void read_old_keys(struct evd_call *call, const struct evd_finding_ids *findings, size_t count,
+                          struct evd_dismissal *found) {
+    struct evd_finding_ids *old = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_finding_ids, count);
+    size_t old_count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (needs_old_key(&findings[i], &found[i]))
+            old[old_count++] = (struct evd_finding_ids){.key = findings[i].old_key, .old_id = findings[i].old_key};
+    if (old_count == 0) return;
+    struct evd_dismissal *by_old_key = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_dismissal, old_count);
+    read_batch(call, old, old_count, by_old_key);
+    for (size_t i = 0, at = 0; i < count; i++) {
+        if (!needs_old_key(&findings[i], &found[i])) continue;
+        const struct evd_dismissal *dismissal = &by_old_key[at++];
+        if (dismissal->acceptance == NULL) continue;
+        found[i].id = dismissal->id;
+        found[i].acceptance = dismissal->acceptance;
+    }
+}
+
 /* For the findings that are still open. */
 static void read_joint(struct evd_call *call, const struct evd_finding_ids *findings, size_t count,
                        struct evd_dismissal *found) {
@@ -62,6 +86,7 @@ const struct evd_dismissal *evd_dismissals_read(struct evd_call *call, const str
     for (size_t at = 0; at < count; at += BATCH_FINDINGS) {
         const size_t batch_count = count - at < BATCH_FINDINGS ? count - at : BATCH_FINDINGS;
         read_batch(call, findings + at, batch_count, found + at);
+        read_old_keys(call, findings + at, batch_count, found + at);
         read_joint(call, findings + at, batch_count, found + at);
     }
     return found;

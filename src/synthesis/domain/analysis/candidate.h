@@ -30,7 +30,11 @@ struct evd_obstacle {
     struct evd_term *names; /* the arms, times or units that the definition lacks */
     size_t name_count;
     evd_uuid subjects; /* a digest of what the detail says; with neither this nor names, no study shares the finding */
+    evd_uuid problem; /* a digest of evd_problem_of each thing that is wrong, if the reason and names leave that open */
 };
+
+/** What is wrong, and in which arm, which may be NULL. Dismissals store it, so a code never changes. */
+evd_uuid evd_problem_of(const char *code, const struct evd_study_arm *arm);
 
 /** Adds to its names and its detail, once, and only the first dozen. */
 void evd_obstacle_add_name(struct evd_obstacle *obstacle, struct evd_term name, struct evd_arena *arena);
@@ -56,6 +60,7 @@ struct evd_candidate_member {
     double value, spread;
     unsigned conversions;                            /* a set of evd_meta_conversion */
     struct evd_text note, refusal;                   /* what was converted, or why that is impossible */
+    const char *fault;                               /* the code of that refusal */
     const struct evd_study_result *baseline, *final; /* the further results that a change is from; each may be NULL */
     bool is_skewed;
 };

@@ -1,4 +1,5 @@
 #include "evidenced/base/array.h"
+#include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/keys.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/conversion/candidates.h"
@@ -12,16 +13,29 @@
 static struct evd_obstacle obstacle(enum evd_unpooled reason, const char *code, uint64_t variant,
                                     struct evd_text detail) {
     const evd_uuid subjects = evd_made_id(code, evd_uuid_nil(), evd_uuid_nil(), variant);
-    return (struct evd_obstacle){.reason = reason, .detail = detail, .subjects = subjects};
+    return (struct evd_obstacle){
+        .reason = reason, .detail = detail, .subjects = subjects, .problem = evd_problem_of(code, NULL)};
 }
 
 static struct evd_obstacle plain(enum evd_unpooled reason) {
     return (struct evd_obstacle){.reason = reason};
 }
 
-static struct evd_obstacle unusable(enum evd_omission_reason reason, const struct evd_analysis_rules *rules) {
-    return obstacle(EVD_UNPOOLED_UNUSABLE, "omitted", reason,
-                    evd_text_from(evd_omission_sentence(reason, rules->scope, rules->arena)));
+static struct evd_obstacle unusable(enum evd_omission_reason reason, const struct evd_study_arm *arm,
+                                    const struct evd_analysis_rules *rules) {
+    struct evd_obstacle omitted = obstacle(EVD_UNPOOLED_UNUSABLE, "omitted", reason,
+                                           evd_text_from(evd_omission_sentence(reason, rules->scope, rules->arena)));
+    omitted.problem = evd_problem_of(evd_omission_code(reason), arm);
+    return omitted;
+}
+
+static struct evd_obstacle obstacle_of_member(const struct evd_candidate_member *member,
+                                              const struct evd_analysis_rules *rules) {
+    const struct evd_study_result *result = member->result;
+    if (member->fault == NULL) return unusable(result->reason, result->arm, rules);
+    return (struct evd_obstacle){.reason = EVD_UNPOOLED_UNUSABLE,
+                                 .detail = member->refusal,
+                                 .problem = evd_problem_of(member->fault, result->arm)};
 }
 
 static struct evd_obstacle naming(enum evd_unpooled reason, struct evd_term name, struct evd_arena *arena) {
@@ -69,15 +83,20 @@ static bool compares_arms(const struct evd_candidate *candidate) {
 static struct evd_obstacle check_kind(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_study_result *result = candidate->first;
     const bool suits = evd_study_result_suits(result, rules);
-    if (result->reason == EVD_OMITTED_NO_ESTIMATE_TYPE) return unusable(result->reason, rules);
+    if (result->reason == EVD_OMITTED_NO_ESTIMATE_TYPE) return unusable(result->reason, result->arm, rules);
     candidate->measure = suits && evd_study_result_design_allows(result, rules->definition->measure.value)
                              ? rules->measure
                              : evd_conversion_source(result, rules);
     if (candidate->measure != NULL) return plain(EVD_POOLED);
     if (suits) return plain(EVD_UNPOOLED_CASE_CONTROL);
-    return obstacle(EVD_UNPOOLED_OTHER_MEASURE, result->estimate_flag == NULL ? "type" : result->estimate_flag,
-                    (uint64_t)result->type << 32 | (uint64_t)result->estimate_type,
-                    evd_study_result_kind(result, rules->arena));
+    struct evd_obstacle other = obstacle(
+        EVD_UNPOOLED_OTHER_MEASURE, result->estimate_flag == NULL ? "type" : result->estimate_flag,
+        (uint64_t)result->type << 32 | (uint64_t)result->estimate_type, evd_study_result_kind(result, rules->arena));
+    evd_checklist_add_id(&other.problem, evd_problem_of(evd_result_type_name(result->type), NULL));
+    if (result->estimate_type != 0)
+        evd_checklist_add_fact(&other.problem,
+                               evd_name_text(&evd_names_effect_measure, evd_name_of(result->estimate_type)));
+    return other;
 }
 
 static struct evd_obstacle check_score(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
@@ -95,19 +114,20 @@ static struct evd_obstacle check_score(struct evd_candidate *candidate, const st
 
 static struct evd_obstacle check_members(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     struct evd_obstacle lack = plain(EVD_UNPOOLED_ONE_SIDE);
+    evd_uuid problems = evd_uuid_nil(); /* of all arms, although the detail has only the last one's */
     bool has_side[2] = {false};
     for (struct evd_candidate_member **link = &candidate->members; *link != NULL;) {
         const struct evd_study_result *result = (*link)->result;
         if ((*link)->reason != EVD_NOT_OMITTED) {
-            const struct evd_text refusal = (*link)->refusal;
-            lack = refusal.size_bytes > 0 ? (struct evd_obstacle){.reason = EVD_UNPOOLED_UNUSABLE, .detail = refusal}
-                                          : unusable(result->reason, rules);
+            lack = obstacle_of_member(*link, rules);
+            evd_checklist_add_id(&problems, lack.problem);
+            lack.problem = problems;
             *link = (*link)->next;
             continue;
         }
         for (const struct evd_candidate_member *other = (*link)->next; other != NULL; other = other->next)
             if (other->result->arm == result->arm && other->reason == EVD_NOT_OMITTED)
-                return unusable(EVD_OMITTED_REPEATED, rules);
+                return unusable(EVD_OMITTED_REPEATED, result->arm, rules);
         if (result->type != EVD_RESULT_ESTIMATE && isnan(result->design_effect)) return plain(EVD_UNPOOLED_CLUSTER);
         has_side[(*link)->side] = true;
         link = &(*link)->next;

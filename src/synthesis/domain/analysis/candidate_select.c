@@ -203,6 +203,7 @@ static struct evd_obstacle settle(struct evd_candidates eligible, const struct e
                 !evd_names_are_disjoint(each->first->subgroup, rival->first->subgroup))
                 obstacle =
                     (struct evd_obstacle){.subjects = evd_checklist_fact(EVD_TEXT("nestedChoice")),
+                                          .problem = evd_problem_of("nestedChoice", NULL),
                                           .detail = evd_analysis_words(
                                               rules, "One of the chosen results includes the {subjects} of another.")};
         }

@@ -30,6 +30,10 @@ void evd_obstacle_add_name(struct evd_obstacle *obstacle, struct evd_term name, 
     obstacle->detail = evd_names_join(obstacle->detail, "; ", name.name, arena);
 }
 
+evd_uuid evd_problem_of(const char *code, const struct evd_study_arm *arm) {
+    return evd_made_id(code, evd_uuid_nil(), arm == NULL ? evd_uuid_nil() : arm->identity.key, 0);
+}
+
 struct evd_obstacle evd_obstacle_of_gold(const struct evd_analysis_rules *rules, enum evd_omission_reason reason) {
     return (struct evd_obstacle){.reason = EVD_UNPOOLED_NO_GOLD,
                                  .detail = evd_text_from(evd_omission_sentence(reason, rules->scope, rules->arena))};
@@ -93,6 +97,7 @@ void evd_analysis_study_explain(struct evd_analysis_study *study, struct evd_obs
     append(study, evd_obstacle_sentence(obstacle, rules), arena);
     add_likeness(study, "obstacle", obstacle.reason, values_of(obstacle, study->id));
     add_cause(study, reasons[obstacle.reason].code);
+    if (!evd_uuid_is_nil(obstacle.problem)) evd_checklist_add_id(&study->problems, obstacle.problem);
     for (size_t i = 0; i < obstacle.name_count && study->obstacles.count < MOST_NAMES; i++) {
         const struct evd_analysis_obstacle added = {.reason = evd_text_from(reasons[obstacle.reason].code),
                                                     .name = obstacle.names[i].name};
@@ -111,7 +116,7 @@ void evd_analysis_study_omit(struct evd_analysis_study *study, struct evd_obstac
                              const struct evd_analysis_rules *rules) {
     study->explanation = (struct evd_text){0};
     study->cause = NULL;
-    study->subjects = study->likeness = evd_uuid_nil();
+    study->subjects = study->problems = study->likeness = evd_uuid_nil();
     evd_analysis_study_explain(study, obstacle, rules);
     study->reason = evd_text_from(reasons[obstacle.reason].code);
     study->is_finding = reasons[obstacle.reason].is_finding;

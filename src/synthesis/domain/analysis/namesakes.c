@@ -20,6 +20,7 @@ struct evd_obstacle evd_namesake_obstacle(const struct evd_analysis_rules *rules
         return (struct evd_obstacle){
             .reason = EVD_UNPOOLED_OTHER_OUTCOME,
             .subjects = sorted.term.key,
+            .problem = sorted.term.key,
             .detail = evd_text_print(
                 rules->arena,
                 "Reports “" EVD_TEXT_FMT

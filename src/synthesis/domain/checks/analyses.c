@@ -43,6 +43,7 @@ static void check_result(struct evd_checks *checks, size_t at, const struct evd_
                                              .study = study->id,
                                              .cause = study->cause,
                                              .subjects = study->subjects,
+                                             .problems = study->problems,
                                              .likeness = study->likeness,
                                              .detail = study->explanation});
         if (study->has_critical_risk && result->analysis->definition->critical_risk.value == 0)

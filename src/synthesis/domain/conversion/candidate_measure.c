@@ -37,9 +37,10 @@ const struct evd_meta_measure_info *evd_conversion_source(const struct evd_study
     return are_ratios && evd_analysis_converts(rules, EVD_CONVERTS_RATIOS) ? own : NULL;
 }
 
-static struct evd_obstacle not_converted(const char *fault, struct evd_arena *arena) {
+static struct evd_obstacle not_converted(struct evd_conversion_fault fault, struct evd_arena *arena) {
     return (struct evd_obstacle){.reason = EVD_UNPOOLED_UNUSABLE,
-                                 .detail = evd_text_print(arena, "Not converted: %s.", fault)};
+                                 .detail = evd_text_print(arena, "Not converted: %s.", fault.words),
+                                 .problem = evd_problem_of(fault.code, NULL)};
 }
 
 struct evd_obstacle evd_candidate_take_sides(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
@@ -52,7 +53,9 @@ struct evd_obstacle evd_candidate_take_sides(struct evd_candidate *candidate, co
     }
     const struct evd_study_arm *second = b == NULL || b->next != NULL ? NULL : b->result->arm;
     if (first == NULL || second == NULL || first->list != second->list || first->is_control == second->is_control)
-        return not_converted("a correlation needs exactly two arms, of which one is the control", rules->arena);
+        return not_converted(
+            evd_conversion_fault_of("notTwoArms", "a correlation needs exactly two arms, of which one is the control"),
+            rules->arena);
     (first->is_control ? a : b)->side = EVD_SIDE_COMPARATOR;
     return none;
 }
@@ -82,11 +85,12 @@ struct evd_obstacle evd_candidate_convert(struct evd_candidate *candidate, const
     const struct evd_meta_measure_info *from = candidate->measure, *to = rules->measure;
     if (from == to) return none;
     if (from->kind == EVD_META_MEANS && candidate->first->score == EVD_SCORE_CHANGE)
-        return not_converted("changes from baseline do not give another measure", rules->arena);
+        return not_converted(
+            evd_conversion_fault_of("changeScores", "changes from baseline do not give another measure"), rules->arena);
     struct evd_meta_data converted;
-    const char *fault =
+    const struct evd_conversion_fault fault =
         evd_data_to_measure(&candidate->data, from->id, to->id, rules->conversions.comparator_risk, &converted);
-    if (fault != NULL) return not_converted(fault, rules->arena);
+    if (fault.code != NULL) return not_converted(fault, rules->arena);
     evd_candidate_note_conversion(candidate, conversions_between(from, to), note_of(candidate, rules), rules->arena);
     candidate->data = converted;
     return none;

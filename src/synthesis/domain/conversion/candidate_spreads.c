@@ -20,11 +20,12 @@ static void complete(struct evd_candidate_member *member, double spread, unsigne
     member->note = evd_names_join(member->note, " ", note, arena);
 }
 
-static void refuse(struct evd_candidate_member *member, const char *fault, struct evd_arena *arena) {
+static void refuse(struct evd_candidate_member *member, struct evd_conversion_fault fault, struct evd_arena *arena) {
     const struct evd_study_result *result = member->result;
     const struct evd_text arm = result->type == EVD_RESULT_ESTIMATE ? EVD_TEXT("") : result->arm->name.name;
     member->refusal = evd_text_print(arena, "Not converted%s" EVD_TEXT_FMT ": %s.", arm.size_bytes > 0 ? " in " : "",
-                                     EVD_TEXT_ARG(evd_text_cut(arm, EVD_LIMIT_NAME_BYTES)), fault);
+                                     EVD_TEXT_ARG(evd_text_cut(arm, EVD_LIMIT_NAME_BYTES)), fault.words);
+    member->fault = fault.code;
     if (member->reason == EVD_NOT_OMITTED) member->reason = EVD_OMITTED_NO_SPREAD;
 }
 
@@ -32,8 +33,9 @@ static void from_median(struct evd_candidate_member *member, struct evd_arena *a
     const struct evd_study_result *result = member->result;
     if (result->type != EVD_RESULT_MEDIAN || result->convertible == NULL) return;
     struct evd_estimated_mean estimated;
-    const char *fault = evd_mean_from_median(result->convertible->five, result->participants, &estimated);
-    if (fault != NULL) {
+    const struct evd_conversion_fault fault =
+        evd_mean_from_median(result->convertible->five, result->participants, &estimated);
+    if (fault.code != NULL) {
         refuse(member, fault, arena);
         return;
     }
@@ -48,8 +50,8 @@ static void from_median(struct evd_candidate_member *member, struct evd_arena *a
 static void se_from_test(struct evd_candidate_member *member, struct evd_arena *arena) {
     if (!lacks_spread(member) || !evd_study_result_has_test(member->result)) return;
     double se = 0;
-    const char *fault = evd_se_from_test(member->value, member->result->convertible->test, &se);
-    if (fault != NULL)
+    const struct evd_conversion_fault fault = evd_se_from_test(member->value, member->result->convertible->test, &se);
+    if (fault.code != NULL)
         refuse(member, fault, arena);
     else
         complete(member, se, EVD_META_SE_FROM_TEST, EVD_TEXT("Standard error calculated from a p or t value."), arena);
@@ -85,12 +87,16 @@ static void sd_from_test(const struct evd_candidate *candidate, struct evd_arena
     const struct evd_reported_test test = (in_a ? a : b)->result->convertible->test,
                                    second = (in_b ? b : a)->result->convertible->test;
     double sd = 0;
-    const char *fault = evd_sd_from_test(arm_of(a), arm_of(b), test, &sd);
-    if (!are_same(test.p, second.p) || !are_same(test.t, second.t)) fault = "the two arms have different p or t values";
-    if (a->result->design_effect != 1) fault = "the test of a cluster trial does not give the SD of individuals";
-    if (fault != NULL) {
+    struct evd_conversion_fault fault = evd_sd_from_test(arm_of(a), arm_of(b), test, &sd);
+    if (!are_same(test.p, second.p) || !are_same(test.t, second.t))
+        fault = evd_conversion_fault_of("differentTests", "the two arms have different p or t values");
+    if (a->result->design_effect != 1)
+        fault =
+            evd_conversion_fault_of("clusterTest", "the test of a cluster trial does not give the SD of individuals");
+    if (fault.code != NULL) {
         refuse(in_a ? a : b, fault, arena);
         (in_a ? b : a)->refusal = (in_a ? a : b)->refusal;
+        (in_a ? b : a)->fault = fault.code;
         return;
     }
     for (struct evd_candidate_member *each = a; each != NULL; each = each->next)
@@ -199,7 +205,10 @@ static void sd_from_others(struct evd_candidate_member *member, evd_uuid study,
     if (!lacks_spread(member) || rules->donors == NULL) return;
     const struct evd_pooled_sd pooled = evd_sd_donors_pool(rules->donors, rules, study, member->result);
     if (pooled.study_count == 0) {
-        refuse(member, "it has no SD, and no other study gives one for this scale and kind of score", rules->arena);
+        refuse(member,
+               evd_conversion_fault_of("noDonor",
+                                       "it has no SD, and no other study gives one for this scale and kind of score"),
+               rules->arena);
         return;
     }
     complete(member, pooled.sd, EVD_META_SD_FROM_OTHERS,
@@ -229,5 +238,6 @@ struct evd_obstacle evd_candidate_complete(struct evd_candidate *candidate, cons
     return (struct evd_obstacle){
         .reason = EVD_UNPOOLED_OTHER_SCORE,
         .subjects = evd_checklist_fact(EVD_TEXT("noBaseline")),
+        .problem = evd_problem_of("noBaseline", NULL),
         .detail = EVD_TEXT("To calculate its changes, each arm needs a mean and an SD at baseline and at this time.")};
 }

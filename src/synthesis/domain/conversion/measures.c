@@ -69,27 +69,40 @@ static double slope_at(enum evd_meta_measure ratio, double risk) {
     return ratio == EVD_META_RR ? 1 / risk : -1 / ((1 - risk) * log1p(-risk));
 }
 
-static const char *convert_ratio(struct effect *effect, enum evd_meta_measure from, enum evd_meta_measure to,
-                                 double comparator_risk) {
-    if (isnan(comparator_risk)) return NULL;
-    assert(comparator_risk > 0 && comparator_risk < 1);
-    const double risk = risk_at(from, on_scale(from, comparator_risk) + effect->value);
-    if (!(risk > 0 && risk < 1)) return "at the stated risk, its ratio gives a risk that is not between 0 and 1";
-    *effect = (struct effect){.value = on_scale(to, risk) - on_scale(to, comparator_risk),
-                              .se = effect->se * slope_at(to, risk) / slope_at(from, risk)};
-    return NULL;
+static const struct evd_conversion_fault no_fault;
+
+static struct evd_conversion_fault fault_of_estimability(enum evd_meta_estimability estimability) {
+    static const char *const codes[] = {[EVD_META_NO_EVENTS] = "noEvents",
+                                        [EVD_META_ALL_EVENTS] = "allEvents",
+                                        [EVD_META_MEAN_NOT_POSITIVE] = "meanNotPositive",
+                                        [EVD_META_UNUSABLE] = "noEffect"};
+    return evd_conversion_fault_of(codes[estimability], evd_meta_estimability_reason(estimability));
 }
 
-const char *evd_data_to_measure(const struct evd_meta_data *data, enum evd_meta_measure from, enum evd_meta_measure to,
-                                double comparator_risk, struct evd_meta_data *ret_data) {
+static struct evd_conversion_fault convert_ratio(struct effect *effect, enum evd_meta_measure from,
+                                                 enum evd_meta_measure to, double comparator_risk) {
+    if (isnan(comparator_risk)) return no_fault;
+    assert(comparator_risk > 0 && comparator_risk < 1);
+    const double risk = risk_at(from, on_scale(from, comparator_risk) + effect->value);
+    if (!(risk > 0 && risk < 1))
+        return evd_conversion_fault_of("impossibleRisk",
+                                       "at the stated risk, its ratio gives a risk that is not between 0 and 1");
+    *effect = (struct effect){.value = on_scale(to, risk) - on_scale(to, comparator_risk),
+                              .se = effect->se * slope_at(to, risk) / slope_at(from, risk)};
+    return no_fault;
+}
+
+struct evd_conversion_fault evd_data_to_measure(const struct evd_meta_data *data, enum evd_meta_measure from,
+                                                enum evd_meta_measure to, double comparator_risk,
+                                                struct evd_meta_data *ret_data) {
     const bool is_by_smd = evd_measure_converts_by_smd(from) && evd_measure_converts_by_smd(to);
     assert(from != to && !data->is_reversed);
     assert(is_by_smd || (evd_measure_converts_by_risk(from) && evd_measure_converts_by_risk(to)));
     const struct evd_meta_effect own = evd_meta_row_effect(&(struct evd_meta_row){.data = *data}, from);
-    if (own.estimability != EVD_META_ESTIMABLE) return evd_meta_estimability_reason(own.estimability);
+    if (own.estimability != EVD_META_ESTIMABLE) return fault_of_estimability(own.estimability);
     struct effect effect = {.value = own.estimate, .se = sqrt(own.variance)};
-    const char *fault = is_by_smd ? NULL : convert_ratio(&effect, from, to, comparator_risk);
-    if (fault != NULL) return fault;
+    const struct evd_conversion_fault fault = is_by_smd ? no_fault : convert_ratio(&effect, from, to, comparator_risk);
+    if (fault.code != NULL) return fault;
     if (is_by_smd) effect = from_smd(data, to_smd(data, effect, from), to);
     struct evd_meta_data converted = {.kind = EVD_META_ESTIMATE,
                                       .estimate = effect.value,
@@ -103,5 +116,5 @@ const char *evd_data_to_measure(const struct evd_meta_data *data, enum evd_meta_
         converted.comparator.n = data->comparator.n;
     }
     *ret_data = converted;
-    return NULL;
+    return no_fault;
 }

@@ -8,13 +8,18 @@
 
 enum { SMALLEST_SAMPLE = 5 };
 
+static const struct evd_conversion_fault no_fault;
+
 /* Medians. */
 
-static const char *order_fault(struct evd_five_numbers given) {
-    if (given.median < given.q1 || given.median > given.q3) return "the median is outside its quartiles";
-    if (given.median < given.minimum || given.median > given.maximum) return "the median is outside its range";
-    if (given.q1 < given.minimum || given.q3 > given.maximum) return "a quartile is outside the range";
-    return NULL;
+static struct evd_conversion_fault order_fault(struct evd_five_numbers given) {
+    if (given.median < given.q1 || given.median > given.q3)
+        return evd_conversion_fault_of("medianOutsideQuartiles", "the median is outside its quartiles");
+    if (given.median < given.minimum || given.median > given.maximum)
+        return evd_conversion_fault_of("medianOutsideRange", "the median is outside its range");
+    if (given.q1 < given.minimum || given.q3 > given.maximum)
+        return evd_conversion_fault_of("quartileOutsideRange", "a quartile is outside the range");
+    return no_fault;
 }
 
 /* Wan et al. (2014), equations 9 and 16: a width over the one that a normal sample of this size is expected to have. */
@@ -56,18 +61,21 @@ static struct evd_estimated_mean estimate_from(struct pair range, struct pair qu
                                        .is_skewed = skew > 3 / sqrt(n) - 40 / (n * n * n)};
 }
 
-const char *evd_mean_from_median(struct evd_five_numbers given, double n, struct evd_estimated_mean *ret_estimated) {
+struct evd_conversion_fault evd_mean_from_median(struct evd_five_numbers given, double n,
+                                                 struct evd_estimated_mean *ret_estimated) {
     assert(!isnan(given.median));
-    if (order_fault(given) != NULL) return order_fault(given);
-    if (!(n >= SMALLEST_SAMPLE)) return "a median gives a mean only for a sample of at least 5";
-    if (n > INT32_MAX) return "the sample is too large";
+    if (order_fault(given).code != NULL) return order_fault(given);
+    if (!(n >= SMALLEST_SAMPLE))
+        return evd_conversion_fault_of("sampleTooSmall", "a median gives a mean only for a sample of at least 5");
+    if (n > INT32_MAX) return evd_conversion_fault_of("sampleTooLarge", "the sample is too large");
     const struct pair range = pair_of(given.minimum, given.median, given.maximum, n, n),
                       quartiles = pair_of(given.q1, given.median, given.q3, 0.75 * n + 0.25, n);
-    if (!range.is_given && !quartiles.is_given) return "the median needs both quartiles, or both ends of the range";
+    if (!range.is_given && !quartiles.is_given)
+        return evd_conversion_fault_of("medianAlone", "the median needs both quartiles, or both ends of the range");
     const struct evd_estimated_mean estimated = estimate_from(range, quartiles, given.median, n);
-    if (!(estimated.sd > 0)) return "the quartiles or the range have no width";
+    if (!(estimated.sd > 0)) return evd_conversion_fault_of("noWidth", "the quartiles or the range have no width");
     *ret_estimated = estimated;
-    return NULL;
+    return no_fault;
 }
 
 /* Tests. */
@@ -78,28 +86,33 @@ static double statistic_of(struct evd_reported_test test, int64_t degrees) {
     return degrees == 0 ? evd_normal_of_p_value(test.p) : evd_t_of_p_value(test.p, degrees);
 }
 
-static const char *se_of(double effect, struct evd_reported_test test, int64_t degrees, double *ret_se) {
+static struct evd_conversion_fault se_of(double effect, struct evd_reported_test test, int64_t degrees,
+                                         double *ret_se) {
     assert(!isnan(test.p) || !isnan(test.t));
-    if (!isfinite(effect)) return "the estimate is outside its possible range";
-    if (test.p < 0 || test.p > 1) return "the p value is not between 0 and 1";
-    if (isnan(test.t) && (test.p == 0 || test.p == 1)) return "a p value of 0 or 1 gives no standard error";
-    if (test.t == 0) return "a t value of 0 gives no standard error";
-    if (effect == 0) return "a test gives no standard error where there is no difference";
+    if (!isfinite(effect))
+        return evd_conversion_fault_of("impossibleEstimate", "the estimate is outside its possible range");
+    if (test.p < 0 || test.p > 1) return evd_conversion_fault_of("impossibleP", "the p value is not between 0 and 1");
+    if (isnan(test.t) && (test.p == 0 || test.p == 1))
+        return evd_conversion_fault_of("extremeP", "a p value of 0 or 1 gives no standard error");
+    if (test.t == 0) return evd_conversion_fault_of("zeroT", "a t value of 0 gives no standard error");
+    if (effect == 0)
+        return evd_conversion_fault_of("noDifference", "a test gives no standard error where there is no difference");
     *ret_se = fabs(effect / statistic_of(test, degrees));
-    return NULL;
+    return no_fault;
 }
 
-const char *evd_se_from_test(double estimate, struct evd_reported_test test, double *ret_se) {
+struct evd_conversion_fault evd_se_from_test(double estimate, struct evd_reported_test test, double *ret_se) {
     return se_of(estimate, test, 0, ret_se);
 }
 
 /* Cochrane Handbook, section 6.5.2.3. */
-const char *evd_sd_from_test(struct evd_meta_arm a, struct evd_meta_arm b, struct evd_reported_test test,
-                             double *ret_sd) {
+struct evd_conversion_fault evd_sd_from_test(struct evd_meta_arm a, struct evd_meta_arm b,
+                                             struct evd_reported_test test, double *ret_sd) {
     assert(a.n >= 2 && b.n >= 2);
     double se = 0;
-    const char *fault = se_of(a.mean - b.mean, test, (int64_t)fmin(a.n + b.n - 2, INT32_MAX), &se);
-    if (fault == NULL) *ret_sd = se / sqrt(1 / a.n + 1 / b.n);
+    const struct evd_conversion_fault fault =
+        se_of(a.mean - b.mean, test, (int64_t)fmin(a.n + b.n - 2, INT32_MAX), &se);
+    if (fault.code == NULL) *ret_sd = se / sqrt(1 / a.n + 1 / b.n);
     return fault;
 }
 

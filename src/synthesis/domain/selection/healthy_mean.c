@@ -10,7 +10,8 @@
 static struct evd_obstacle unusable(const char *code, const char *sentence) {
     return (struct evd_obstacle){.reason = EVD_UNPOOLED_UNUSABLE,
                                  .detail = evd_text_from(sentence),
-                                 .subjects = evd_checklist_fact(evd_text_from(code))};
+                                 .subjects = evd_checklist_fact(evd_text_from(code)),
+                                 .problem = evd_problem_of(code, NULL)};
 }
 
 /* The one that its arms name, or NULL. Any of them may leave it to the others. False if they name several. */

@@ -2,7 +2,8 @@
  * Finds the dismissals of findings.
  *
  * A dismissal is stored under the finding's key. Earlier releases stored it under the old id. Some added a record under
- * the key that leads there; without one, the dismissal holds while the old id stays the same.
+ * the key that leads there; without one, the dismissal holds while the old id stays the same. Release 0.9.0 had
+ * the old key in place of the key.
  */
 #ifndef EVIDENCED_MIGRATIONS_READERS_WORKFLOW_DISMISSALS_H
 #define EVIDENCED_MIGRATIONS_READERS_WORKFLOW_DISMISSALS_H

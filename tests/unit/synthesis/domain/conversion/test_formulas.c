@@ -11,7 +11,7 @@
 
 static struct evd_estimated_mean estimated(struct evd_five_numbers given, double n) {
     struct evd_estimated_mean mean;
-    ck_assert_ptr_null(evd_mean_from_median(given, n, &mean));
+    ck_assert_ptr_null(evd_mean_from_median(given, n, &mean).words);
     return mean;
 }
 
@@ -51,18 +51,18 @@ START_TEST(an_impossible_median_is_named) {
     };
     struct evd_estimated_mean untouched = {.mean = -1};
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++)
-        ck_assert_str_eq(evd_mean_from_median(cases[i].given, cases[i].n, &untouched), cases[i].fault);
+        ck_assert_str_eq(evd_mean_from_median(cases[i].given, cases[i].n, &untouched).words, cases[i].fault);
     ck_assert_double_eq(untouched.mean, -1);
 }
 END_TEST
 
 START_TEST(a_test_gives_a_standard_error) {
     double se = 0;
-    ck_assert_ptr_null(evd_se_from_test(2, p_of(0.03), &se));
+    ck_assert_ptr_null(evd_se_from_test(2, p_of(0.03), &se).words);
     NEAR(se * se, 0.8494);
-    ck_assert_ptr_null(evd_se_from_test(-2, (struct evd_reported_test){.p = 0, .t = 4}, &se));
+    ck_assert_ptr_null(evd_se_from_test(-2, (struct evd_reported_test){.p = 0, .t = 4}, &se).words);
     NEAR(se, 0.5);
-    ck_assert_ptr_null(evd_se_from_test(1, p_of(1e-30), &se));
+    ck_assert_ptr_null(evd_se_from_test(1, p_of(1e-30), &se).words);
     NEAR(1 / se, 11.52388);
 }
 END_TEST
@@ -70,9 +70,9 @@ END_TEST
 START_TEST(a_test_gives_the_sd_of_two_arms) {
     const struct evd_meta_arm a = {.mean = 3.8, .n = 25}, b = {.mean = 0, .n = 22};
     double sd = 0;
-    ck_assert_ptr_null(evd_sd_from_test(a, b, (struct evd_reported_test){.p = NAN, .t = -2.78}, &sd));
+    ck_assert_ptr_null(evd_sd_from_test(a, b, (struct evd_reported_test){.p = NAN, .t = -2.78}, &sd).words);
     NEAR(sd, 3.8 / 2.78 / sqrt(1.0 / 25 + 1.0 / 22));
-    ck_assert_ptr_null(evd_sd_from_test(a, b, p_of(0.05), &sd));
+    ck_assert_ptr_null(evd_sd_from_test(a, b, p_of(0.05), &sd).words);
     NEAR(sd, 3.8 / 2.0141034 / sqrt(1.0 / 25 + 1.0 / 22));
 }
 END_TEST
@@ -86,7 +86,7 @@ START_TEST(a_p_value_gives_the_sd_of_huge_arms) {
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
         const struct evd_meta_arm a = {.mean = 1, .n = cases[i].n}, b = {.n = cases[i].n};
         double sd = 0;
-        ck_assert_ptr_null(evd_sd_from_test(a, b, p_of(cases[i].p), &sd));
+        ck_assert_ptr_null(evd_sd_from_test(a, b, p_of(cases[i].p), &sd).words);
         NEAR(1 / sd / sqrt(2 / cases[i].n), cases[i].t);
     }
 }
@@ -94,13 +94,13 @@ END_TEST
 
 START_TEST(an_impossible_test_is_named) {
     double se = -1;
-    ck_assert_str_eq(evd_se_from_test(2, p_of(1.2), &se), "the p value is not between 0 and 1");
-    ck_assert_str_eq(evd_se_from_test(2, p_of(0), &se), "a p value of 0 or 1 gives no standard error");
-    ck_assert_str_eq(evd_se_from_test(2, p_of(1), &se), "a p value of 0 or 1 gives no standard error");
-    ck_assert_str_eq(evd_se_from_test(0, p_of(0.5), &se),
+    ck_assert_str_eq(evd_se_from_test(2, p_of(1.2), &se).words, "the p value is not between 0 and 1");
+    ck_assert_str_eq(evd_se_from_test(2, p_of(0), &se).words, "a p value of 0 or 1 gives no standard error");
+    ck_assert_str_eq(evd_se_from_test(2, p_of(1), &se).words, "a p value of 0 or 1 gives no standard error");
+    ck_assert_str_eq(evd_se_from_test(0, p_of(0.5), &se).words,
                      "a test gives no standard error where there is no difference");
-    ck_assert_str_eq(evd_se_from_test(NAN, p_of(0.5), &se), "the estimate is outside its possible range");
-    ck_assert_str_eq(evd_se_from_test(2, (struct evd_reported_test){.p = NAN, .t = 0}, &se),
+    ck_assert_str_eq(evd_se_from_test(NAN, p_of(0.5), &se).words, "the estimate is outside its possible range");
+    ck_assert_str_eq(evd_se_from_test(2, (struct evd_reported_test){.p = NAN, .t = 0}, &se).words,
                      "a t value of 0 gives no standard error");
     ck_assert_double_eq(se, -1);
 }
@@ -115,7 +115,7 @@ END_TEST
 static struct evd_meta_data converted(struct evd_meta_data data, enum evd_meta_measure from, enum evd_meta_measure to,
                                       double risk) {
     struct evd_meta_data estimate;
-    ck_assert_ptr_null(evd_data_to_measure(&data, from, to, risk, &estimate));
+    ck_assert_ptr_null(evd_data_to_measure(&data, from, to, risk, &estimate).words);
     ck_assert_int_eq(estimate.kind, EVD_META_ESTIMATE);
     return estimate;
 }
@@ -157,10 +157,11 @@ START_TEST(an_effect_that_cannot_be_converted_is_named) {
                                none = {.kind = EVD_META_EVENTS, .intervention.n = 10, .comparator.n = 10},
                                perfect = {.kind = EVD_META_R, .r = 1, .intervention.n = 10};
     struct evd_meta_data data;
-    ck_assert_str_eq(evd_data_to_measure(&two, EVD_META_RR, EVD_META_OR, 0.6, &data),
+    ck_assert_str_eq(evd_data_to_measure(&two, EVD_META_RR, EVD_META_OR, 0.6, &data).words,
                      "at the stated risk, its ratio gives a risk that is not between 0 and 1");
-    ck_assert_str_eq(evd_data_to_measure(&none, EVD_META_OR, EVD_META_SMD, NAN, &data), "no events in either arm");
-    ck_assert_ptr_nonnull(evd_data_to_measure(&perfect, EVD_META_CORRELATION, EVD_META_SMD, NAN, &data));
+    ck_assert_str_eq(evd_data_to_measure(&none, EVD_META_OR, EVD_META_SMD, NAN, &data).words,
+                     "no events in either arm");
+    ck_assert_ptr_nonnull(evd_data_to_measure(&perfect, EVD_META_CORRELATION, EVD_META_SMD, NAN, &data).words);
 }
 END_TEST
 
