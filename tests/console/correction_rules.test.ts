@@ -81,7 +81,7 @@ test('an outcome that was added is no new name of one that was removed', () => {
 
 test('a result without a time is named without one', () => {
   const questions = [
-    { id: 'time', label: 'Time', kind: 'unit' },
+    { id: 'time', label: 'Time', kind: 'unit', measures: 'time' },
     { ...QUESTIONS[0], unit: 'time' },
   ] as Question[];
   const path = [{ question: 'time', element: 'a' }];
@@ -133,4 +133,15 @@ test('a correction names a renamed outcome as it is called now, and its new name
       ['SD (Mortality)'],
     );
   }
+});
+
+test('the place of an answer lacks an unstated time, but no other name', () => {
+  const questions = [
+    { id: 'outcome', label: 'Outcome', kind: 'unit', measures: 'outcome' },
+    { id: 'time', label: 'Time', kind: 'unit', measures: 'time', unit: 'outcome' },
+    { ...QUESTIONS[0], unit: 'time' },
+  ] as Question[];
+  const path = ['outcome', 'time'].map((question) => ({ question, element: question }));
+  const names = path.map(({ question }, at) => ({ question, path: path.slice(0, at + 1), value: 'Not specified' }));
+  assert.equal(new FormTree(questions, names).placeName({ ...SD, path }), 'Not specified');
 });

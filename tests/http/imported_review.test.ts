@@ -261,3 +261,15 @@ test('the manuscript asks for the name of an outcome that the sheet lacks', asyn
   const { review } = await imported(SHEET.replace('Outcome,', '').replaceAll('Death,', ''));
   assert.match(textOf(await manuscriptOf(review), 'measures'), /\[Name the outcome of analysis 1\.\]/);
 });
+
+test('an outcome that a person calls "Unnamed outcome" has a name', async () => {
+  const { review, get } = await imported(SHEET);
+  const [{ id, version, publishedVersionId }] = (await get('/forms')).items;
+  const { questions } = await get(`/forms/${id}/versions/${publishedVersionId}`);
+  const list = questions.find(({ measures }: any) => measures === 'listedOutcome');
+  const outcomeList = { questionId: list.id, outcomes: [{ ...list.options[0], label: 'Unnamed outcome' }] };
+  await body(review.admin.post(`${review.path}/forms/${id}/publications`, { baseVersion: version, outcomeList }));
+  await settled(review);
+  assert.deepEqual((await get('/analyses')).items[0].definition.outcomes, ['Unnamed outcome']);
+  assert.doesNotMatch(textOf(await manuscriptOf(review), 'measures'), /Name the outcome/);
+});

@@ -241,7 +241,7 @@ test('a reviewer who reopens agreed answers has revised them', async () => {
 });
 
 /** Three records, of which one is included and described, one is excluded at full text, and one awaits screening. */
-async function scopingReview(text = 'Ghana'): Promise<Review> {
+async function scopingReview(text = 'Ghana', reason = 'Population'): Promise<Review> {
   const review = await Review.create(daemon);
   const ada = await review.member('reviewer');
   const cell = `"${text.replaceAll('"', '""')}"`;
@@ -254,7 +254,7 @@ async function scopingReview(text = 'Ghana'): Promise<Review> {
   const [lee, moss] = [2020, 2019].map((year) => items.find((study) => study.year === year)!.id) as [string, string];
   const single = { agreement: { mode: 'single' } } as const;
   const abstracts = await Screening.add(review, { ...single, criteria: text });
-  const exclusionReasons = [{ id: 'p', label: 'Population' }];
+  const exclusionReasons = [{ id: 'p', label: reason }];
   const texts = await Screening.add(review, { ...single, exclusionReasons }, { requiresInclude: abstracts.profile });
   for (const study of [lee, moss]) await body(abstracts.decide(ada, study, 'include'));
   await body(texts.decide(ada, lee, 'include'));
@@ -264,6 +264,11 @@ async function scopingReview(text = 'Ghana'): Promise<Review> {
   await approve(review);
   return review;
 }
+
+test('a reason for exclusion that is called "Not specified" was recorded', async () => {
+  const manuscript = await manuscriptOf(await scopingReview('Ghana', 'Not specified'));
+  assert.match(textOf(manuscript, 'excluded'), /\nMoss 2019 \[3\] \| Not specified$/);
+});
 
 test('a scoping review has fewer sections, and shows what is unfinished', async () => {
   const review = await scopingReview();

@@ -271,12 +271,16 @@ export class FormTree {
     return this.namesOn(path).map((name, depth) => name && this.withListedName(name, path.slice(0, depth + 1)));
   }
 
+  /** The same, with an empty one for a time point that is not stated. */
+  statedTitlesOn(path: Path): string[] {
+    const isTime = (depth: number) => this.questions.get(path[depth]!.question)?.measures === 'time';
+    return this.titlesOn(path).map((name, depth) => (isTime(depth) && name === NO_TIME ? '' : name));
+  }
+
   /** "Death, 1 year, Aspirin": the instances that an answer lies in. */
   placeName(place: Place): string {
     const path = (place.path ?? []).filter(({ question }) => question !== place.question);
-    return this.titlesOn(path)
-      .filter((name) => name && name !== NO_TIME)
-      .join(', ');
+    return this.statedTitlesOn(path).filter(Boolean).join(', ');
   }
 
   /** "Events (Death, 1 year, Aspirin)", for an answer that is shown outside its form. */

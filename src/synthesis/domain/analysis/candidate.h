@@ -88,7 +88,7 @@ struct evd_candidate {
     double rank;                 /* of its time; infinite unless that counts */
     struct evd_text name, label; /* what tells it from other experiments, and from all other candidates */
     struct evd_text description; /* of its treated arm's result */
-    struct evd_text shown_as;    /* the label without what is "Not specified", and without its end */
+    struct evd_text shown_as;    /* the label without an unstated time, and without its end */
     struct evd_text label_end;   /* the part of an estimate's label that has its covariates or numbers */
     evd_uuid subject;            /* equal for twins: see candidate_twins.c */
     bool has_twin;

@@ -289,9 +289,10 @@ void evd_candidate_describe(struct evd_candidate *candidate, struct evd_arena *a
                                      result->unit.name,
                                      evd_name_text(&evd_names_score_type, evd_name_of(result->score)),
                                      candidate->description};
+    enum { TIME_PART = 1 };
     for (size_t i = 0; i < EVD_COUNT_OF(parts); i++) {
         candidate->label = evd_names_join(candidate->label, ", ", parts[i], arena);
-        if (i == 0 || !evd_time_is_unstated(parts[i]))
+        if (i != TIME_PART || !evd_time_is_unstated(parts[i]))
             candidate->shown_as = evd_names_join(candidate->shown_as, ", ", parts[i], arena);
     }
 }

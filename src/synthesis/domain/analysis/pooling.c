@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/studies/origin.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
@@ -282,6 +283,18 @@ static void take_renamed_arms(const struct run *run, const struct evd_study_data
         }
 }
 
+/*
+ * Did the import list the outcome with its stand-in for a name, which it still has? The import publishes the form's
+ * first version, so an outcome that a person adds or renames is never unnamed, whatever they call it.
+ */
+static bool lacks_outcome_name(const struct evd_analysis_rules *rules, struct evd_text outcome) {
+    if (!rules->has_imported_study || rules->glossary == NULL) return false;
+    const struct evd_glossary_entry *entry =
+        evd_glossary_holder(rules->glossary, evd_outcome_scope(rules->definition->form), outcome, rules->arena);
+    return entry != NULL && entry->first_seq == 1 && evd_text_equal(entry->label, entry->first_label) &&
+           evd_text_equal(entry->first_label, EVD_TEXT(EVD_UNNAMED_OUTCOME));
+}
+
 static void take_rows(const struct run *run) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     const struct evd_analysis_rows *rows = &run->rows;
@@ -299,6 +312,7 @@ static void take_rows(const struct run *run) {
     for (size_t i = 0; rows->count == 0 && i < definition->outcomes.count; i++)
         pooling->outcome = evd_names_join(pooling->outcome, run->rules.has_row_per_result ? " and " : " or ",
                                           definition->outcomes.items[i], run->rules.arena);
+    pooling->lacks_outcome_name = lacks_outcome_name(&run->rules, pooling->outcome);
     const struct evd_texts columns =
         evd_risk_columns(run->bias_form, rows->items, rows->count, rows->total_items, rows->total_count);
     pooling->bias_columns = columns.items;

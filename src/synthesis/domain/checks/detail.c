@@ -15,6 +15,11 @@ void evd_detail_add(struct evd_buffer *list, struct evd_text part) {
     if (part.size_bytes > 0) evd_buffer_add_item(list, ", ", evd_detail_shortened(part, list->arena));
 }
 
+static bool is_unstated_time(const struct evd_element *element) {
+    return element->question != NULL && element->question->measure == EVD_MEASURE_TIME &&
+           evd_time_is_unstated(evd_element_entered_name(element));
+}
+
 void evd_detail_add_place(struct evd_buffer *list, const struct evd_elements *elements,
                           const struct evd_element *element, bool is_brief) {
     /* A result's row is known by the arm that it refers to. */
@@ -25,8 +30,7 @@ void evd_detail_add_place(struct evd_buffer *list, const struct evd_elements *el
             evd_detail_add(list, evd_elements_answer_text(elements, &element->answers[i], list->arena));
     if (is_brief && list->size_bytes > before) element = element->parent;
     for (; element != NULL; element = element->parent)
-        if (!is_brief || !evd_time_is_unstated(evd_element_entered_name(element)))
-            evd_detail_add(list, evd_element_entered_name(element));
+        if (!is_brief || !is_unstated_time(element)) evd_detail_add(list, evd_element_entered_name(element));
 }
 
 struct evd_text evd_detail_outcome(const struct evd_element *element) {

@@ -2,7 +2,6 @@
 #include "evidenced/synthesis/domain/manuscript/analyses.h"
 
 #include "evidenced/base/array.h"
-#include "evidenced/domain/studies/origin.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
@@ -169,7 +168,7 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
     const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
     written->measure = info;
     written->estimator = keep(keeping, evd_text_from(evd_meta_estimator_note(report->result, scratch)));
-    written->lacks_outcome_name = evd_text_equal(report->outcome, EVD_TEXT(EVD_UNNAMED_OUTCOME));
+    written->lacks_outcome_name = report->lacks_outcome_name;
     const struct evd_meta_settings *settings = &report->result->settings;
     written->method = keep(keeping, evd_text_print(scratch, "%d %d %d %d", (int)measure, (int)settings->model,
                                                    (int)settings->conventions, settings->predicts_by_t));

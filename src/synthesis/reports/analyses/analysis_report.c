@@ -75,6 +75,7 @@ static struct evd_meta_report forest_report(const struct evd_pooling *pooling, s
                                      .intervention = view->intervention,
                                      .comparator = view->comparator,
                                      .outcome = pooling->outcome,
+                                     .lacks_outcome_name = pooling->lacks_outcome_name,
                                      .unit = pooling->unit,
                                      .subgroup_by = pooling->subgroup_by,
                                      .only_subgroup = pooling->only_subgroup,

@@ -30,7 +30,7 @@ static void write_label(struct evd_sheet_writer *writer, const struct evd_report
     }
     const struct evd_text *reason = evd_uuid_map_get(&list->reasons, study->id);
     assert(reason != NULL);
-    evd_sheet_text(writer, *reason);
+    evd_sheet_text(writer, evd_flow_label(*reason));
     evd_sheet_integer(writer, 1);
 }
 

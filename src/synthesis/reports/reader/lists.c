@@ -66,7 +66,9 @@ void evd_report_lists_add(struct evd_report *report, struct evd_cut_studies stud
             labelled.main_report = study->main_report;
             evd_study_labels_add(&report->included.studies, labelled, arena);
         } else if (study->flow.key == EVD_FLOW_EXCLUDED && !evd_report_is_previous(report, labelled.id)) {
-            add_exclusion(&report->excluded, labelled, evd_flow_label(study->flow.reason), arena);
+            const struct evd_text reason = study->flow.reason;
+            add_exclusion(&report->excluded, labelled,
+                          evd_text_is_blank(reason) ? EVD_TEXT("") : evd_flow_label(reason), arena);
         } else if (study->flow.key == EVD_FLOW_NOT_RETRIEVED && !evd_report_is_previous(report, labelled.id)) {
             evd_study_labels_add(&report->unretrieved.studies, labelled, arena);
         }

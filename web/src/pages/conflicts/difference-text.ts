@@ -1,6 +1,5 @@
 // The words of a difference's row.
 import { joined } from '../../components/answers/outcomes/outcome';
-import { NO_TIME } from '../../rules/outcome-table';
 import { firstRow, type Difference } from './difference-list';
 import type { Reconciling } from './reconciling';
 
@@ -12,8 +11,8 @@ export function headingOf(difference: Difference, { differences, arms, form }: R
   const { label: question, measures = '' } = form.tree.questions.get(row.question)!;
   // Instances go by the names that were chosen for them.
   const names = form.tree
-    .titlesOn(row.path ?? [])
-    .filter((name) => name && name !== NO_TIME)
+    .statedTitlesOn(row.path ?? [])
+    .filter(Boolean)
     .map((name) => arms.withNames(name));
   if (difference.kind === 'answer' || difference.kind === 'wording') {
     const shared = differences.sharedBy(difference.groups[0]!, form.tree) ?? names;
@@ -24,9 +23,7 @@ export function headingOf(difference: Difference, { differences, arms, form }: R
   const label = difference.groups.map(([first]) => differences.titleOf(first!)).join(' and ');
   const noun = NOUNS[measures];
   const inside =
-    difference.groups[0]!.length > 1
-      ? []
-      : form.tree.titlesOn(row.path!.slice(0, -1)).filter((name) => name && name !== NO_TIME);
+    difference.groups[0]!.length > 1 ? [] : form.tree.statedTitlesOn(row.path!.slice(0, -1)).filter(Boolean);
   const detail = [...inside, ...(noun ? [] : [question])].join(' · ');
   if (difference.kind === 'unmatched') return { label, title: `Extra ${noun ?? 'entry'}`, detail };
   return { label, title: `Same ${noun ?? 'entry'}${difference.kind === 'pairing' ? '?' : ''}`, detail };

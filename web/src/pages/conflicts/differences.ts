@@ -2,7 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { resultsOf } from '../../components/answers/outcomes/by-outcome';
 import { joined } from '../../components/answers/outcomes/outcome';
-import { judgesBias, NO_TIME } from '../../rules/outcome-table';
+import { judgesBias } from '../../rules/outcome-table';
 import { compareTimes } from '../../rules/time-order';
 import { isCopy } from '../../rules/arm-copies';
 import { isNumeric, NOT_REPORTED } from '../../components/answers/table/cells';
@@ -299,7 +299,7 @@ export class Differences {
     const below = this.#numbers.filter((answer) => owners.some((owner) => isBelow(answer, owner)));
     return [...groupBy(below, ({ path }) => JSON.stringify(path)).values()]
       .map((answers) => ({
-        names: this.#all.titlesOn(answers[0]!.path!).filter((name) => name !== NO_TIME && !known.includes(name)),
+        names: this.#all.statedTitlesOn(answers[0]!.path!).filter((name) => name && !known.includes(name)),
         numbers: this.#asPrinted(
           answers.map((answer) => this.#byKey.get(keyOf(answer))!),
           candidate,

@@ -53,6 +53,7 @@ struct evd_pooling {
     struct evd_text event; /* what the rows count, such as "death"; may be empty */
     struct evd_review_scope scope;
     struct evd_text outcome, unit; /* of the rows */
+    bool lacks_outcome_name;       /* its import had none, and nobody has given one since */
     struct evd_text subgroup_by;
     const char *grouping_noun;     /* the same in a sentence; NULL where that is a user's text */
     bool has_imported_study;       /* in the form */

@@ -55,6 +55,7 @@ struct evd_meta_report {
     const struct evd_small_studies *small_studies; /* of that result; may be NULL */
     struct evd_text title, intervention, comparator, outcome, unit, subgroup_by;
     struct evd_text only_subgroup; /* as in evd_pooling */
+    bool lacks_outcome_name;       /* likewise */
     const char *grouping_noun;     /* "time point"; may be empty; NULL where `subgroup_by` is a user's text */
     bool has_imported_study;       /* nobody looked for the outcome in its reports */
     enum evd_meta_direction direction;

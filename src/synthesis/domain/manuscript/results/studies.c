@@ -493,7 +493,7 @@ static void add_exclusion(const struct evd_exclusions *exclusions, const struct 
     evd_builder_cell(builder);
     evd_cited_studies_name(&exclusions->studies, study->id, study->label, builder);
     evd_builder_cell(builder);
-    if (reason == NULL || evd_text_equal(*reason, EVD_TEXT(EVD_FLOW_NO_LABEL)))
+    if (reason == NULL || reason->size_bytes == 0)
         evd_builder_gap_at(builder, EVD_PLACE_STUDIES, study->id, "No reason was recorded.");
     else
         evd_builder_text(builder, *reason);

@@ -5,7 +5,6 @@ import { DisputesNote } from '../../../components/disputes/disputes-note';
 import { QuoteList } from '../../../components/quotes/quote-list';
 import { showPassage } from '../../../components/viewer/passage';
 import { passageOf } from '../../../rules/quote';
-import { NO_TIME } from '../../../rules/outcome-table';
 import { keyOf } from '../../../rules/tree';
 import { Card, Note } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
@@ -64,7 +63,7 @@ export function SourceNumbers({ result, study }: { result: Result; study: string
           {sourcesOf(row).map((source) => (
             <div>
               <h3>
-                {source.arm} <small>{source.result.replace(`, ${NO_TIME},`, ',')}</small>
+                {source.arm} <small>{source.shownAs ?? source.result}</small>
               </h3>
               {source.numbers.map((number) => (
                 <div

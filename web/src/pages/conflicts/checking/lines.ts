@@ -1,7 +1,7 @@
 // The lines that a checker walks: what each of the daemon's items shows, a row of a table at a time. Pure.
 import type { Schemas } from '@evidenced/client';
 import { isNumeric, NOT_REPORTED, readCell } from '../../../components/answers/table/cells';
-import { NO_TIME, ROW_NAME } from '../../../rules/outcome-table';
+import { ROW_NAME } from '../../../rules/outcome-table';
 import type { Quote } from '../../../rules/quote';
 import { compareTimes } from '../../../rules/time-order';
 import {
@@ -122,10 +122,8 @@ const isOfBias = ({ node: { question } }: Cell) =>
 function rowLines(tree: FormTree, item: Item, instance: Instance, depth: number, above: Cell[] = []): Line[] {
   const all = cellsOf(tree, instance.children);
   const [judgements, own] = [all.filter(isOfBias), all.filter((cell) => !isOfBias(cell))];
-  const titles = tree.titlesOn(instance.answer.path!);
-  const context = [...titles.slice(depth + 1), ...titles.slice(0, depth)].filter(
-    (name) => name && name !== NO_TIME && name !== ROW_NAME,
-  );
+  const titles = tree.statedTitlesOn(instance.answer.path!);
+  const context = [...titles.slice(depth + 1), ...titles.slice(0, depth)].filter((name) => name && name !== ROW_NAME);
   const lineOf = (cells: Cell[]) => ({
     id: keyOf(instance.answer),
     item,

@@ -71,7 +71,7 @@ void evd_studies_write_characteristics(const struct evd_cited_studies *included,
 
 struct evd_exclusions {
     struct evd_cited_studies studies;
-    const struct evd_uuid_map *reasons; /* struct evd_text by study */
+    const struct evd_uuid_map *reasons; /* struct evd_text by study; empty: none was given */
     int64_t unlisted;                   /* beyond the manuscript's limit */
     int64_t elsewhere;                  /* only counted, because they were made in another tool */
     const struct evd_text *previous;    /* the name of the version that is being updated, or NULL */
