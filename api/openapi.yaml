@@ -29209,7 +29209,7 @@ paths:
       summary: Purge erased data from the disk now
       description: |-
         For the operator at the control socket; 404 for anyone else. Starts removing erased people and deleted projects from the
-        data directory, which otherwise begins within a minute, or retries after a failure. It also deletes an upgrade's checkpoint. Follow it with `GET`.
+        data directory, which otherwise begins within minutes, or retries after a failure. It also deletes an upgrade's checkpoint. Follow it with `GET`.
       parameters: []
       responses:
         "200":

@@ -111,7 +111,7 @@ const struct evd_ctl_verb evd_ctl_verb_store_purge = {
     .operands = "",
     .takes = EVD_CTL_READING,
     .summary = "Remove erased people and deleted projects from the disk now.",
-    .details = "For the operator. The daemon otherwise begins this within a minute. Waits until the embedded store and "
+    .details = "For the operator. The daemon otherwise begins this within minutes. Waits until the embedded store and "
                "the study index hold none of their bytes. It also deletes an upgrade's checkpoint. Fails on MongoDB, "
                "which owns its files.",
     .run = store_purge,

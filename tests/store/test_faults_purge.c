@@ -3,6 +3,8 @@
  * and each test first finds them in a table.
  */
 #include "disk_suite.h"
+#include "evidenced/base/random.h"
+#include "store/embedded/reclaim.h"
 
 #include <glob.h>
 #include <sys/wait.h>
@@ -183,6 +185,87 @@ START_TEST(a_purge_uses_half_of_the_reserve_and_else_names_the_space_it_needs) {
 }
 END_TEST
 
+START_TEST(a_small_range_is_not_counted_twice_in_the_space_of_a_purge) {
+    ck_assert_uint_eq(evd_purge_space(1000 * EVD_MIB, 0), 1128 * EVD_MIB);
+    ck_assert_uint_eq(evd_purge_space(1000 * EVD_MIB, 900 * EVD_MIB), 2000 * EVD_MIB);
+    ck_assert_uint_eq(evd_purge_space(10 * EVD_MIB, 0), 20 * EVD_MIB);
+}
+END_TEST
+
+/* A note inside a project stands for a cleared address. */
+static struct evd_key address_key(unsigned project) {
+    const evd_uuid id = key_in(NOTES, project, 0).project;
+    return (struct evd_key){.in = NOTES, .project = id, .id = id};
+}
+
+static _Atomic int64_t wall_ms = 1000;
+
+static int64_t read_wall_ms(void *) {
+    return wall_ms;
+}
+
+static void clear_an_address(void) {
+    static struct evd_clock clock;
+    disk_prepare();
+    clock = *evd_clock_system();
+    clock.wall_ms = read_wall_ms;
+    store_clock = &clock;
+    open_purging();
+    store_secret();
+    await_status(EVD_PURGE_DONE);
+    ck_assert_int_eq(WRITE(inserting(address_key(1), IMAGE(.version = 1))), EVD_STORE_OK);
+    ck_assert(evd_purge_may_wait((struct evd_embedded *)store));
+}
+
+START_TEST(erasures_inside_projects_wait_to_share_a_purge) {
+    clear_an_address();
+    wall_ms += EVD_PURGE_BATCH_MS - 1;
+    ck_assert_int_eq(WRITE(inserting(address_key(2), IMAGE(.version = 1))), EVD_STORE_OK);
+    ck_assert(evd_purge_may_wait((struct evd_embedded *)store));
+    ck_assert_uint_eq(evd_store_purge_state(store).pending, 2);
+    wall_ms++;
+    await_status(EVD_PURGE_DONE);
+    suite_close();
+}
+END_TEST
+
+START_TEST(a_deletion_does_not_wait_with_them) {
+    clear_an_address();
+    erase_secret();
+    await_status(EVD_PURGE_DONE);
+    expect_purged();
+}
+END_TEST
+
+START_TEST(a_deleted_project_frees_the_space_that_a_cleared_address_needs) {
+    enum { LARGE_COUNT = 64 };
+    begin_test();
+    const struct evd_random *random = evd_random_system();
+    struct evd_image large[LARGE_COUNT];
+    for (unsigned i = 0; i < LARGE_COUNT; i++) {
+        large[i] = IMAGE(.pad_bytes = 64 * EVD_KIB);
+        uint8_t *bson = evd_arena_copy(&arena, large[i].bson, large[i].size_bytes);
+        random->fill(random->self, bson + large[i].size_bytes - 60 * EVD_KIB, 59 * EVD_KIB); /* LZ4 shrinks the pad */
+        large[i].bson = bson;
+        ck_assert_int_eq(WRITE(inserting(key_in(THINGS, 3, i), large[i])), EVD_STORE_OK);
+    }
+    flush();
+    struct evd_txn *reader = begin_in(&arena, EVD_READ_LONG); /* holds the purge back until the disk is full */
+    for (unsigned i = 0; i < LARGE_COUNT; i++)
+        ck_assert_int_eq(WRITE(deleting(key_in(THINGS, 3, i), large[i])), EVD_STORE_OK);
+    const struct evd_key deletion = {.in = NOTES, .id = address_key(3).project};
+    ck_assert_int_eq(WRITE(inserting(address_key(1), IMAGE(.version = 1)), inserting(deletion, IMAGE(.version = 1))),
+                     EVD_STORE_OK);
+    flush();
+    await_status(EVD_PURGE_AWAITS_READERS);
+    disk.free_bytes = 36 * EVD_MIB;
+    evd_txn_close(reader);
+    evd_store_purge(store, PATIENCE_MS);
+    ck_assert_int_eq(evd_store_purge_state(store).status, EVD_PURGE_DONE);
+    suite_close();
+}
+END_TEST
+
 static void expect_failure_and_a_working_store(void) {
     evd_store_purge(store, PATIENCE_MS);
     struct evd_purge_state state = evd_store_purge_state(store);
@@ -233,5 +316,8 @@ EVD_TEST_MAIN("store: purge", a_purge_begins_by_itself_and_waits_for_an_older_sn
               a_purge_is_not_done_while_an_iterator_keeps_an_old_table, a_purge_resumes_after_a_kill,
               a_shutdown_ends_the_wait_for_a_purge, what_was_erased_without_a_marker_is_purged,
               a_purge_uses_half_of_the_reserve_and_else_names_the_space_it_needs,
+              a_small_range_is_not_counted_twice_in_the_space_of_a_purge,
+              erasures_inside_projects_wait_to_share_a_purge, a_deletion_does_not_wait_with_them,
+              a_deleted_project_frees_the_space_that_a_cleared_address_needs,
               a_failed_write_is_reported_and_the_purge_can_be_repeated, a_damaged_table_fails_the_purge,
               the_space_of_large_records_is_returned_after_a_restart)

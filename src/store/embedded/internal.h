@@ -278,8 +278,9 @@ struct evd_reclaim {
     pthread_cond_t changed;
     atomic_bool closing;
     atomic_bool has_unused_files, is_hurried, is_backfilled;
-    _Atomic uint64_t deletion_sequence;         /* RocksDB's sequence number after the latest deletion of a content */
-    atomic_uint due_kinds;                      /* evd_garbage_kind bits of markers that the thread has yet to read */
+    bool is_awaited;                    /* somebody hurried the purge, and markers are left; only the thread uses it */
+    _Atomic uint64_t deletion_sequence; /* RocksDB's sequence number after the latest deletion of a content */
+    atomic_uint due_kinds;              /* evd_garbage_kind bits of markers that the thread has yet to read */
     _Atomic int64_t compact_at_ms, purge_at_ms; /* the next allowed times, on the host's monotonic clock */
     _Atomic enum evd_purge_status purge_status; /* applies while erasures are pending */
     _Atomic uint64_t needed_bytes;              /* free space that the purge's latest step needed */

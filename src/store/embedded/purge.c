@@ -13,6 +13,9 @@
  * snapshot was open when it was written, may stay as it is. */
 enum { FORCE_BOTTOMMOST = 2 };
 
+/* RocksDB's target_file_size_base. */
+static const uint64_t table_bytes = 64 * EVD_MIB;
+
 static uint64_t property(const struct evd_embedded *store, enum evd_family family, const char *name) {
     uint64_t value = 0;
     (void)rocksdb_property_int_cf(store->database.base, store->database.families[family], name, &value);
@@ -27,18 +30,18 @@ static bool await_open_snapshots(struct evd_embedded *store) {
 }
 
 /* Like the erasure itself, a purge may use half of the space that the store keeps free. */
-static bool has_space(struct evd_embedded *store, uint64_t table_bytes) {
+static bool has_space(struct evd_embedded *store, uint64_t written_bytes) {
     for (enum evd_family family = 0; family < EVD_FAMILY_CHUNKS; family++)
-        table_bytes += property(store, family, "rocksdb.cur-size-all-mem-tables");
-    store->reclaim.needed_bytes = store->space.floor_bytes / 2 + 2 * table_bytes; /* the last level is written twice */
+        written_bytes += 2 * property(store, family, "rocksdb.cur-size-all-mem-tables");
+    store->reclaim.needed_bytes = store->space.floor_bytes / 2 + written_bytes;
     return evd_space_look(&store->space) >= store->reclaim.needed_bytes;
 }
 
 /* Compacts a range, or all keys if it is NULL. The C API returns no status, so RocksDB's error count detects a
  * failure. */
 static enum evd_purge_status rewrite(struct evd_embedded *store, enum evd_family family,
-                                     const struct evd_record_range *range, uint64_t live_bytes) {
-    if (!has_space(store, live_bytes)) return EVD_PURGE_AWAITS_SPACE;
+                                     const struct evd_record_range *range, uint64_t written_bytes) {
+    if (!has_space(store, written_bytes)) return EVD_PURGE_AWAITS_SPACE;
     if (!evd_may_compact(store, family)) return EVD_PURGE_FAILED;
     uint64_t errors = property(store, EVD_FAMILY_META, "rocksdb.background-errors");
     rocksdb_compactoptions_t *options = rocksdb_compactoptions_create();
@@ -72,15 +75,23 @@ static bool probe(const struct evd_embedded *store, const struct evd_record_rang
     return is_read;
 }
 
-/* Compacts a range of records. The space estimate covers all live records, because tables span projects and a deleted
- * project may have been loaded again. */
+/*
+ * Even a small range can move all live records down a level, because a new table spans the projects. The last level is
+ * then written again, but only the range and the table at each of its ends.
+ */
+uint64_t evd_purge_space(uint64_t live_bytes, uint64_t range_bytes) {
+    const uint64_t moved_bytes = evd_compaction_space(live_bytes), last_bytes = range_bytes + 2 * table_bytes;
+    return moved_bytes + (last_bytes < moved_bytes ? last_bytes : moved_bytes);
+}
+
+/* Compacts a range of records. A deleted project's may not be empty, because it can be loaded again. */
 static enum evd_purge_status rewrite_records(struct evd_embedded *store, struct evd_record_range range) {
     bool is_empty = false;
     if (!probe(store, &range, &is_empty)) return EVD_PURGE_FAILED;
     uint64_t all_bytes = property(store, EVD_FAMILY_RECORDS, "rocksdb.live-sst-files-size");
-    uint64_t dead_bytes = is_empty ? evd_record_range_size(store, &range) : 0;
+    uint64_t range_bytes = evd_record_range_size(store, &range), dead_bytes = is_empty ? range_bytes : 0;
     return rewrite(store, EVD_FAMILY_RECORDS, &range,
-                   evd_compaction_space(all_bytes > dead_bytes ? all_bytes - dead_bytes : 0));
+                   evd_purge_space(all_bytes > dead_bytes ? all_bytes - dead_bytes : 0, range_bytes - dead_bytes));
 }
 
 static bool is_of_one_collection(const struct evd_garbage *marker) {
@@ -93,23 +104,35 @@ static struct evd_record_range range_of(const struct evd_garbage *marker) {
                                         : evd_record_range_of(key->project, 0, UINT8_MAX);
 }
 
-/* Compacts all that the markers name. Projects come first, because a deleted one frees space. Its index entries are
- * scattered, so the whole index is compacted. */
-static enum evd_purge_status rewrite_tables(struct evd_embedded *store, const struct evd_garbage *markers,
-                                            size_t count) {
+static bool is_of_whole_project(const struct evd_garbage *marker) {
+    return !evd_uuid_is_nil(marker->key.project) && !is_of_one_collection(marker);
+}
+
+static enum evd_purge_status rewrite_ranges(struct evd_embedded *store, const struct evd_garbage *markers, size_t count,
+                                            bool (*is_wanted)(const struct evd_garbage *)) {
     enum evd_purge_status status = EVD_PURGE_DONE;
     struct evd_record_range previous = {0};
-    bool has_deleted_project = false;
     for (size_t i = 0; i < count && status == EVD_PURGE_DONE; i++) {
         const struct evd_record_range range = range_of(&markers[i]);
-        if (evd_uuid_is_nil(markers[i].key.project) || memcmp(&range, &previous, sizeof range) == 0) continue;
-        has_deleted_project |= !is_of_one_collection(&markers[i]);
+        if (!is_wanted(&markers[i]) || memcmp(&range, &previous, sizeof range) == 0) continue;
         previous = range;
         status = rewrite_records(store, range);
     }
+    return status;
+}
+
+/* Compacts all that the markers name. Deleted projects come first, because they free space for the rest. Their index
+ * entries are scattered, so the whole index is compacted. */
+static enum evd_purge_status rewrite_tables(struct evd_embedded *store, const struct evd_garbage *markers,
+                                            size_t count) {
+    bool has_deleted_project = false;
+    for (size_t i = 0; i < count; i++)
+        has_deleted_project |= is_of_whole_project(&markers[i]);
+    enum evd_purge_status status = rewrite_ranges(store, markers, count, is_of_whole_project);
+    if (status == EVD_PURGE_DONE) status = rewrite_ranges(store, markers, count, is_of_one_collection);
     if (status == EVD_PURGE_DONE) status = rewrite_records(store, evd_record_range_of(evd_uuid_nil(), 0, UINT8_MAX));
     if (status != EVD_PURGE_DONE || !has_deleted_project) return status;
-    return rewrite(store, EVD_FAMILY_INDEX, NULL, property(store, EVD_FAMILY_INDEX, "rocksdb.live-sst-files-size"));
+    return rewrite(store, EVD_FAMILY_INDEX, NULL, 2 * property(store, EVD_FAMILY_INDEX, "rocksdb.live-sst-files-size"));
 }
 
 /* The number in the name of a table, log or manifest, which share one counter. 0 for any other file. */
@@ -177,6 +200,20 @@ static enum evd_purge_status purge(struct evd_embedded *store, const struct evd_
     bool is_done =
         retire_files(store, markers) && has_no_copy && evd_garbage_forget(store, EVD_GARBAGE_ERASED, markers, count);
     return is_done ? EVD_PURGE_DONE : EVD_PURGE_FAILED;
+}
+
+bool evd_purge_may_wait(const struct evd_embedded *store) {
+    struct evd_garbage *markers = NULL;
+    size_t count = 0;
+    if (!store->reclaim.is_backfilled || !evd_garbage_list(store, EVD_GARBAGE_ERASED, &markers, &count)) return false;
+    const int64_t now_ms = evd_clock_wall_ms(store->clock);
+    bool may_wait = count > 0;
+    for (size_t i = 0; i < count; i++) {
+        const int64_t age_ms = now_ms - markers[i].value; /* negative if the clock was set back */
+        may_wait &= is_of_one_collection(&markers[i]) && age_ms >= 0 && age_ms < EVD_PURGE_BATCH_MS;
+    }
+    free(markers);
+    return may_wait;
 }
 
 enum evd_purge_status evd_purge_run(struct evd_embedded *store) {

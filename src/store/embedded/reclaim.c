@@ -205,14 +205,20 @@ bool evd_reclaim_await_readers(struct evd_embedded *store) {
 static void reclaim_erased(struct evd_embedded *store) {
     struct evd_reclaim *reclaim = &store->reclaim;
     int64_t begun_ms = now_ms();
-    if (!atomic_exchange(&reclaim->is_hurried, false) && begun_ms < reclaim->purge_at_ms) return;
-    if (!take_due(reclaim, EVD_GARBAGE_ERASED)) return;
+    const bool is_hurried = atomic_exchange(&reclaim->is_hurried, false);
+    reclaim->is_awaited |= is_hurried;
+    if ((!is_hurried && begun_ms < reclaim->purge_at_ms) || !take_due(reclaim, EVD_GARBAGE_ERASED)) return;
+    if (!reclaim->is_awaited && evd_purge_may_wait(store)) {
+        evd_reclaim_notify(reclaim, EVD_GARBAGE_ERASED);
+        return;
+    }
     reclaim->purge_status = EVD_PURGE_RUNNING;
     enum evd_purge_status status = evd_purge_run(store);
     int64_t rest_ms = (now_ms() - begun_ms) * REST_PER_WORK;
     if (rest_ms > LONGEST_REST_MS || status == EVD_PURGE_AWAITS_SPACE) rest_ms = LONGEST_REST_MS;
     reclaim->purge_at_ms = now_ms() + (status == EVD_PURGE_FAILED ? RETRY_MS : rest_ms);
     if (status != EVD_PURGE_DONE) evd_reclaim_notify(reclaim, EVD_GARBAGE_ERASED);
+    if ((reclaim->due_kinds & EVD_GARBAGE_ERASED) == 0) reclaim->is_awaited = false;
     reclaim->purge_status = status == EVD_PURGE_DONE ? EVD_PURGE_RUNNING : status;
 }
 

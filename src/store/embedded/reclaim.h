@@ -79,6 +79,17 @@ bool evd_may_compact(const struct evd_embedded *store, enum evd_family family);
 
 bool evd_has_snapshot_before(const struct evd_embedded *store, uint64_t sequence);
 
+/** The temporary disk space needed to purge a range that has `range_bytes` of the store's live records. */
+uint64_t evd_purge_space(uint64_t live_bytes, uint64_t range_bytes);
+
+enum { EVD_PURGE_BATCH_MS = 600000 };
+
+/**
+ * Are all pending erasures inside projects, and younger than EVD_PURGE_BATCH_MS? A purge rewrites many tables however
+ * little was erased, so these wait to share one.
+ */
+bool evd_purge_may_wait(const struct evd_embedded *store);
+
 /** Purges what is marked as erased. Returns DONE, AWAITS_SPACE or FAILED. */
 enum evd_purge_status evd_purge_run(struct evd_embedded *store);
 
