@@ -4,6 +4,7 @@ import { test, type TestContext } from 'node:test';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { manuscriptOf } from './support/manuscript.js';
+import { amendmentsOf, markProtocol } from './support/protocol.js';
 import { importFile, revManFile } from './support/revman.js';
 import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -13,10 +14,10 @@ const FILE = revManFile([
   { drug: 'Aspirin', name: 'Stroke', rows: { 'Aas 1957': [5, 8], 'Cole 2000': [4, 9] } },
 ]);
 
-async function imported(context: TestContext, options: Parameters<typeof Daemon.start>[0] = {}) {
+async function imported(context: TestContext, options: Parameters<typeof Daemon.start>[0] = {}, file = FILE) {
   const daemon = await Daemon.start(options);
   context.after(() => daemon.done());
-  const { review, get } = await importFile(daemon, FILE);
+  const { review, get } = await importFile(daemon, file);
   const { admin, path } = review;
   const list = async (): Promise<Schemas['Analysis'][]> => (await get('/analyses')).items;
   const [death, stroke] = (await list()) as [Schemas['Analysis'], Schemas['Analysis']];
@@ -94,6 +95,27 @@ test('the changes since a version show each number once', async (context) => {
   const changes = await body(review.admin.get(`${review.path}/versions/${id}/changes`));
   const names = changes.analyses.map(({ name }: Schemas['AnalysisChange']) => name);
   assert.deepEqual(names.sort(), ['1.5 Death', '2.1 Stroke', 'Pain']);
+});
+
+test('plots and amendments show each number once', async (context) => {
+  const { review, death, stroke, create, update } = await imported(context);
+  async function plotTitle(id: string) {
+    const { forestSvg } = await body(review.admin.get(`${review.path}/analyses/${id}/result`));
+    return /<title>Forest plot: ([^<]*)/.exec(forestSvg)![1];
+  }
+  await body(update(death, { number: '1.4' }));
+  assert.deepEqual([await plotTitle(death), await plotTitle(stroke)], ['1.4 Death', '2.1 Stroke']);
+  await body(update(death, { number: '1.5' }));
+  assert.equal(await plotTitle(death), '1.5 Death');
+
+  await markProtocol(review);
+  await body(create('Pain', { number: '1.2' }));
+  assert.deepEqual(await amendmentsOf(review), ['The analysis “1.2 Pain” was added.']);
+});
+
+test('the analyses of a file that repeats a number are numbered anew', async (context) => {
+  const { headings } = await imported(context, {}, FILE.replace('<COMPARISON NO="2">', '<COMPARISON NO="1">'));
+  assert.deepEqual(await headings(), ['Analysis 1. Death', 'Analysis 2. Stroke']);
 });
 
 test('a number that is malformed, taken or also cleared is refused with its cause', async (context) => {

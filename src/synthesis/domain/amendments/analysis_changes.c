@@ -4,6 +4,7 @@
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/analysis/review_methods.h"
+#include "evidenced/synthesis/domain/definition/numbering.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
 #include "synthesis/domain/amendments/change_text.h"
 #include "synthesis/domain/amendments/setting_lines.h"
@@ -147,10 +148,12 @@ static bool has_namesake_in_other_comparison(const struct evd_analysis_definitio
     return false;
 }
 
-/* The analysis “Pain”, with its comparison if the name alone is ambiguous. */
-static void add_analysis_name(struct evd_buffer *out, const struct evd_analysis_definition *definition,
+/* The analysis “1.2 Pain”, with its comparison if the name alone is ambiguous. */
+static void add_analysis_name(struct evd_buffer *out, const struct evd_analysis *analysis,
                               const struct evd_analysis_plan *plan) {
-    evd_buffer_print(out, "The analysis “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(definition->name));
+    const struct evd_analysis_definition *definition = analysis->definition;
+    const struct evd_text name = evd_analysis_numbered_title(analysis, definition->name, out->arena);
+    evd_buffer_print(out, "The analysis “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(name));
     if (!has_namesake_in_other_comparison(definition, plan)) return;
     const struct evd_intervention *intervention = evd_intervention_find(plan->sorting, definition->intervention),
                                   *comparator = evd_intervention_find(plan->sorting, definition->comparator);
@@ -175,8 +178,9 @@ static struct evd_analysis_definition under_later_methods(const struct evd_analy
     return stated;
 }
 
-static void compare_analyses(struct evd_change_text *wording, struct evd_analysis_definition before,
-                             struct evd_analysis_definition after, struct evd_plan_ends ends) {
+static void compare_analyses(struct evd_change_text *wording, const struct evd_analysis *named,
+                             struct evd_analysis_definition before, struct evd_analysis_definition after,
+                             struct evd_plan_ends ends) {
     struct evd_arena *arena = wording->summary.arena;
     /* If both leave the test to the review's methods, it changes only as a result of another measure. */
     if (before.asymmetry_test.value != 0 || after.asymmetry_test.value != 0) {
@@ -197,7 +201,7 @@ static void compare_analyses(struct evd_change_text *wording, struct evd_analysi
         add_better_side(&wording->after, &after);
     }
     if (count == 0) return;
-    add_analysis_name(&wording->summary, &after, ends.after);
+    add_analysis_name(&wording->summary, named, ends.after);
     evd_buffer_print(&wording->summary, " was changed in its ");
     evd_list_write(&wording->summary, changed, count);
     evd_buffer_add_byte(&wording->summary, '.');
@@ -213,7 +217,7 @@ static struct evd_protocol_change redefinition(const struct evd_analysis *was, c
                                                struct evd_plan_ends ends, struct evd_arena *arena) {
     struct evd_change_text wording = evd_change_text_new(arena);
     const struct evd_analysis_definition after = normalised(*is->definition);
-    compare_analyses(&wording, under_later_methods(was, &after, ends, arena), after, ends);
+    compare_analyses(&wording, is, under_later_methods(was, &after, ends, arena), after, ends);
     return evd_change_of(EVD_AMENDED_ANALYSIS, &ends.after->base, is->id, &wording);
 }
 
@@ -222,7 +226,7 @@ static struct evd_protocol_change arrival_or_removal(const struct evd_analysis *
     struct evd_change_text wording = evd_change_text_new(arena);
     wording.settings = ~0U;
     wording.filled = is_added ? wording.settings : 0;
-    add_analysis_name(&wording.summary, analysis->definition, is_added ? ends.after : ends.before);
+    add_analysis_name(&wording.summary, analysis, is_added ? ends.after : ends.before);
     evd_buffer_print(&wording.summary, " was %s.", is_added ? "added" : "removed");
     struct evd_protocol_change change = evd_change_of(EVD_AMENDED_ANALYSIS, &ends.after->base, analysis->id, &wording);
     change.adds_analysis = is_added;

@@ -85,10 +85,8 @@ static void take_own_numbers(struct evd_written_analyses analyses, struct evd_ar
     size_t added = 0;
     for (const struct evd_written_analysis *each = analyses.items; each < end; each++)
         if (evd_analysis_group_of(each->number) > last_group) last_group = evd_analysis_group_of(each->number);
-    for (struct evd_written_analysis *each = analyses.items; each < end; each++) {
-        if (each->name_has_number) each->title = evd_title_without_number(each->title, each->number);
+    for (struct evd_written_analysis *each = analyses.items; each < end; each++)
         if (each->number.size_bytes == 0) each->number = evd_text_print(arena, "%llu.%zu", last_group + 1, ++added);
-    }
 }
 
 enum { PRIMARY, MAIN, FURTHER, PLACES };
@@ -110,8 +108,10 @@ static void sort_by_place(struct evd_written_analyses analyses, struct evd_arena
 void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena) {
     struct evd_written_analysis *const end = analyses.items + analyses.count;
     bool has_main = false;
-    for (struct evd_written_analysis *each = analyses.items; each < end; each++)
+    for (struct evd_written_analysis *each = analyses.items; each < end; each++) {
         has_main |= each->role == EVD_ANALYSIS_MAIN;
+        if (each->name_has_number) each->title = evd_title_without_number(each->title, each->number);
+    }
     const bool are_numbered = have_own_numbers(analyses);
     if (are_numbered) take_own_numbers(analyses, arena);
     for (struct evd_written_analysis *each = analyses.items; !has_main && each < end; each++)

@@ -68,6 +68,12 @@ const char *evd_meta_title(const struct evd_meta_report *report, struct evd_aren
     return evd_title_restricted(evd_text_from(title), report->restricted_to, arena).bytes;
 }
 
+const char *evd_meta_numbered_title(const struct evd_meta_report *report, struct evd_arena *arena) {
+    const char *title = evd_meta_title(report, arena);
+    if (report->number.size_bytes == 0) return title;
+    return EVD_META_PRINT(arena, EVD_TEXT_FMT " %s", EVD_TEXT_ARG(report->number), title);
+}
+
 bool evd_meta_title_states_sides(const struct evd_meta_report *report, struct evd_arena *arena) {
     /* An exposure against its absence needs only its own name, unless the title has that as a part of the outcome's. */
     const char *exposure = evd_meta_name(report->intervention, "", arena);

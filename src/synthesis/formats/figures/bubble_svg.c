@@ -127,7 +127,8 @@ static struct evd_figure draw_body(const struct evd_meta_report *report, struct 
     for (size_t i = 0; i < count; i++)
         body->height +=
             evd_strip_paragraph(body, MARGIN, body->height, TEXT_WIDTH, i == 0 ? EVD_PLOT_BOLD : "", lines.items[i]);
-    return (struct evd_figure){.title = evd_text_print(arena, "Bubble plot: %s", evd_meta_title(report, arena)),
+    return (struct evd_figure){.title =
+                                   evd_text_print(arena, "Bubble plot: %s", evd_meta_numbered_title(report, arena)),
                                .description = evd_text_from(lines.count > 0 ? lines.items[0] : lack),
                                .width = WIDTH};
 }
@@ -135,7 +136,7 @@ static struct evd_figure draw_body(const struct evd_meta_report *report, struct 
 void evd_meta_write_bubble(const struct evd_meta_report *report, struct evd_buffer *out) {
     struct evd_strip *body = evd_strip_new(out->arena, false);
     body->height = 2 * MARGIN + evd_plot_paragraph(&body->markup, MARGIN, MARGIN, TEXT_WIDTH, EVD_PLOT_BOLD,
-                                                   evd_meta_title(report, out->arena));
+                                                   evd_meta_numbered_title(report, out->arena));
     const struct evd_figure figure = draw_body(report, body);
     evd_figure_write(&figure, body, out);
 }

@@ -109,7 +109,8 @@ struct evd_analysis_plots evd_forest_for_paper(const struct evd_meta_report *rep
     struct evd_analysis_plots plots = {.forest = pages_of(&plot, !plot.columns.is_compact, arena)};
     struct evd_figure_part arms;
     if (!plot.columns.is_compact || add_arms(&plot, arena, &arms) == 0) return plots;
-    const struct evd_text title = evd_text_print(arena, "Numbers of each row: %s", evd_meta_title(report, arena));
+    const struct evd_text title =
+        evd_text_print(arena, "Numbers of each row: %s", evd_meta_numbered_title(report, arena));
     const struct evd_figure figure = {.title = title, .description = title, .width = EVD_STRIP_MAX_WIDTH};
     plots.row_numbers = evd_figure_paginate(&figure, &arms, 1, arena);
     return plots;

@@ -237,7 +237,7 @@ static void draw_heading(struct drawing *drawing) {
     evd_buffer_add_text(out, EVD_TEXT("<g" EVD_PLOT_BOLD ">"));
     if (!layout->columns.is_narrow) /* a journal prints the title in the caption */
         drawing->y += evd_plot_paragraph(out, FOREST_MARGIN, drawing->y, right * 5 / 6, " font-size=\"15\"",
-                                         evd_meta_title(layout->report, out->arena)) +
+                                         evd_meta_numbered_title(layout->report, out->arena)) +
                       FOREST_GAP;
     for (const struct evd_forest_arm *arm = layout->arms; arm < layout->arms + 2; arm++)
         if (arm->width > 0)
@@ -409,7 +409,7 @@ void evd_forest_draw_axis(const struct evd_forest_layout *layout, struct evd_str
 }
 
 struct evd_text evd_forest_title(const struct evd_meta_report *report, struct evd_arena *arena) {
-    return evd_text_print(arena, "Forest plot: %s", evd_meta_title(report, arena));
+    return evd_text_print(arena, "Forest plot: %s", evd_meta_numbered_title(report, arena));
 }
 
 void evd_meta_write_forest(const struct evd_meta_report *report, struct evd_buffer *out) {

@@ -167,7 +167,8 @@ static struct evd_text description_of(const struct evd_meta_report *report, stru
 }
 
 static struct evd_figure figure_of(const struct evd_meta_report *report, struct evd_arena *arena) {
-    return (struct evd_figure){.title = evd_text_print(arena, "Funnel plot: %s", evd_meta_title(report, arena)),
+    return (struct evd_figure){.title =
+                                   evd_text_print(arena, "Funnel plot: %s", evd_meta_numbered_title(report, arena)),
                                .description = description_of(report, arena),
                                .width = WIDTH};
 }
@@ -181,7 +182,7 @@ void evd_meta_write_funnel(const struct evd_meta_report *report, struct evd_buff
     const struct evd_figure figure = figure_of(report, out->arena);
     struct evd_strip *body = evd_strip_new(out->arena, false);
     body->height = 2 * MARGIN + evd_plot_paragraph(&body->markup, MARGIN, MARGIN, TEXT_WIDTH, EVD_PLOT_BOLD,
-                                                   evd_meta_title(report, out->arena));
+                                                   evd_meta_numbered_title(report, out->arena));
     draw_body(report, figure.description, body);
     evd_figure_write(&figure, body, out);
 }

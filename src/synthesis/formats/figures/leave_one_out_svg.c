@@ -246,16 +246,17 @@ static struct evd_figure draw_note(const struct evd_meta_report *report, struct 
     struct evd_arena *arena = strip->markup.arena;
     const char *note = evd_leave_one_out_note(report->result, evd_meta_leave_one_out_count(report->result) > 0, arena);
     strip->height += evd_strip_paragraph(strip, MARGIN, strip->height, TEXT_WIDTH, "", note);
-    return (struct evd_figure){.title = evd_text_print(arena, "Leave-one-out plot: %s", evd_meta_title(report, arena)),
-                               .description = evd_text_from(note),
-                               .width = WIDTH};
+    return (struct evd_figure){
+        .title = evd_text_print(arena, "Leave-one-out plot: %s", evd_meta_numbered_title(report, arena)),
+        .description = evd_text_from(note),
+        .width = WIDTH};
 }
 
 void evd_meta_write_leave_one_out(const struct evd_meta_report *report, struct evd_buffer *out) {
     struct evd_strip *strip = evd_strip_new(out->arena, false);
     strip->height = MARGIN + GAP +
                     evd_plot_paragraph(&strip->markup, MARGIN, MARGIN, TEXT_WIDTH, EVD_PLOT_BOLD,
-                                       evd_meta_title(report, out->arena));
+                                       evd_meta_numbered_title(report, out->arena));
     if (evd_meta_leave_one_out_count(report->result) > 0) {
         const struct plot plot = plot_of(report, out->arena);
         struct evd_strip_rule rules[2];

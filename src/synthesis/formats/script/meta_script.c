@@ -230,7 +230,7 @@ void evd_meta_write_script(const struct evd_meta_report *report, struct evd_buff
                                      .info = evd_meta_measure_info(result->settings.measure),
                                      .out = out};
     evd_meta_script_add(&script, "# Repeats the analysis ");
-    evd_meta_script_add_string(&script, evd_text_from(evd_meta_title(report, out->arena)));
+    evd_meta_script_add_string(&script, evd_text_from(evd_meta_numbered_title(report, out->arena)));
     evd_meta_script_add(&script,
                         ".\n# Run it with Rscript, after install.packages(\"metafor\").\nlibrary(metafor)\n\n");
     if (!has_estimable_row(result)) {

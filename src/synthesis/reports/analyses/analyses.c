@@ -252,7 +252,7 @@ void evd_paper_add_analyses(struct evd_paper *paper) {
         const struct evd_pooling *pooling = pool(analyses, i, arena);
         const struct evd_meta_report report = evd_analysis_report(pooling, arena);
         evd_report_account(paper->report, i, pooling, arena);
-        struct evd_text name = evd_paper_safe_name(evd_text_from(evd_meta_title(&report, arena)), arena);
+        struct evd_text name = evd_paper_safe_name(evd_text_from(evd_meta_numbered_title(&report, arena)), arena);
         paper->folder =
             evd_text_print(paper->arena, "Analyses/%zu%s%s/", i + 1, name.size_bytes > 0 ? " " : "", name.bytes);
         for (size_t at = 0; at < EVD_COUNT_OF(files); at++)

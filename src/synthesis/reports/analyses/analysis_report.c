@@ -72,6 +72,7 @@ static struct evd_meta_report forest_report(const struct evd_pooling *pooling, s
     struct evd_meta_row_detail *details = EVD_NEW_ARRAY(arena, struct evd_meta_row_detail, view->rows.count);
     struct evd_meta_report report = {.result = &pooling->meta,
                                      .title = definition->name,
+                                     .number = view->analysis->name_has_number ? EVD_TEXT("") : view->analysis->number,
                                      .intervention = view->intervention,
                                      .comparator = view->comparator,
                                      .outcome = pooling->outcome,

@@ -54,6 +54,7 @@ struct evd_meta_report {
     const struct evd_meta_result *result;
     const struct evd_small_studies *small_studies; /* of that result; may be NULL */
     struct evd_text title, intervention, comparator, outcome, unit, subgroup_by;
+    struct evd_text number;        /* the analysis's, unless `title` begins with it; may be empty */
     struct evd_text only_subgroup; /* as in evd_pooling */
     bool lacks_outcome_name;       /* likewise */
     const char *grouping_noun;     /* "time point"; may be empty; NULL where `subgroup_by` is a user's text */
@@ -90,8 +91,11 @@ struct evd_meta_report {
     struct evd_text new_since; /* for the note on rows that are marked as new */
 };
 
-/** The title of the plots. An "at 3 years" in it gives way to the times that were pooled, or their range is added. */
+/** The title. An "at 3 years" in it gives way to the times that were pooled, or their range is added. */
 const char *evd_meta_title(const struct evd_meta_report *report, struct evd_arena *arena);
+
+/** The same for a plot or a file, with the analysis's number once at its start. */
+const char *evd_meta_numbered_title(const struct evd_meta_report *report, struct evd_arena *arena);
 
 /** Does that title name the comparison, or the pooled times? */
 bool evd_meta_title_states_sides(const struct evd_meta_report *report, struct evd_arena *arena);
