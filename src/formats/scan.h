@@ -5,6 +5,7 @@
 #define FORMATS_SCAN_H
 
 #include "evidenced/base/array.h"
+#include "evidenced/base/digits.h"
 #include "evidenced/base/text.h"
 
 #include <string.h>
@@ -62,7 +63,7 @@ static inline size_t span(struct evd_text text, const char *set) {
 }
 
 static inline size_t span_digits(struct evd_text text) {
-    return span(text, "0123456789");
+    return evd_digits_at(text, 0);
 }
 
 static inline size_t span_letters(struct evd_text text) {

@@ -1,15 +1,9 @@
 #include "domain/forms/answer_bound.h"
 
 #include "evidenced/base/clock.h"
+#include "evidenced/base/digits.h"
 
 enum { DECIMAL_DIGITS = 34 };
-
-static size_t digits_in(struct evd_text text) {
-    size_t count = 0;
-    while (count < text.size_bytes && text.bytes[count] >= '0' && text.bytes[count] <= '9')
-        count++;
-    return count;
-}
 
 static struct evd_text without(struct evd_text text, size_t first_bytes) {
     return (struct evd_text){text.bytes + first_bytes, text.size_bytes - first_bytes};
@@ -17,12 +11,12 @@ static struct evd_text without(struct evd_text text, size_t first_bytes) {
 
 bool evd_decimal_is_valid(struct evd_text text) {
     if (text.size_bytes > 0 && text.bytes[0] == '-') text = without(text, 1);
-    size_t whole = digits_in(text), fraction = 0;
+    size_t whole = evd_digits_at(text, 0), fraction = 0;
     if (whole == 0) return false;
     text = without(text, whole);
     if (text.size_bytes > 0 && text.bytes[0] == '.') {
         text = without(text, 1);
-        fraction = digits_in(text);
+        fraction = evd_digits_at(text, 0);
         if (fraction == 0) return false;
         text = without(text, fraction);
     }
@@ -38,7 +32,7 @@ struct parts {
 static struct parts parts_of(struct evd_text text) {
     struct parts parts = {.negative = text.bytes[0] == '-', .fraction = EVD_TEXT("")};
     if (parts.negative) text = without(text, 1);
-    size_t whole = digits_in(text);
+    size_t whole = evd_digits_at(text, 0);
     parts.whole = (struct evd_text){text.bytes, whole};
     while (parts.whole.size_bytes > 0 && parts.whole.bytes[0] == '0')
         parts.whole = without(parts.whole, 1);

@@ -1,5 +1,6 @@
 #include "../../support/test.h"
 #include "evidenced/base/arena.h"
+#include "evidenced/base/digits.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/base/text.h"
 
@@ -199,9 +200,19 @@ START_TEST(copied_and_printed_texts_are_terminated) {
 }
 END_TEST
 
+START_TEST(a_run_of_digits_ends_with_its_text) {
+    const struct evd_text text = {"12.3456", 5};
+    ck_assert_uint_eq(evd_digits_at(text, 0), 2);
+    ck_assert_uint_eq(evd_digits_at(text, 2), 0);
+    ck_assert_uint_eq(evd_digits_at(text, 3), 2);
+    ck_assert_uint_eq(evd_digits_at(text, 6), 0);
+    ck_assert_uint_eq(evd_digits_at((struct evd_text){0}, 0), 0);
+}
+END_TEST
+
 EVD_TEST_MAIN("base: text", utf8_is_told_from_what_only_looks_like_it,
               ascii_around_a_sequence_does_not_change_its_verdict,
               every_scalar_value_is_utf8_and_of_length_one_and_no_surrogate_is, a_text_is_as_long_as_its_characters,
               numbers_are_digits_that_fit_and_nothing_else, texts_are_ordered_by_bytes_and_a_prefix_comes_first,
               case_is_ignored_in_ascii_only, white_space_is_trimmed_at_the_ends_only,
-              copied_and_printed_texts_are_terminated)
+              copied_and_printed_texts_are_terminated, a_run_of_digits_ends_with_its_text)

@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/domain/definition/numbering.h"
 
+#include "evidenced/base/digits.h"
 #include "evidenced/domain/error_codes.h"
 #include "evidenced/records/list.h"
 
@@ -7,34 +8,27 @@
 
 enum { MOST_DIGITS = 4 };
 
-static size_t count_digits(struct evd_text text) {
-    size_t count = 0;
-    while (count < text.size_bytes && text.bytes[count] >= '0' && text.bytes[count] <= '9')
-        count++;
-    return count;
-}
-
 uint64_t evd_analysis_group_of(struct evd_text number) {
-    const size_t digits = count_digits(number);
+    const size_t digits = evd_digits_at(number, 0);
     uint64_t group;
     return digits > 0 && evd_text_to_u64((struct evd_text){number.bytes, digits}, &group) ? group : 0;
 }
 
 /* The "8" of "4.8". Empty after the last part. */
 static struct evd_text later_parts(struct evd_text number) {
-    const size_t skipped = count_digits(number) + 1;
+    const size_t skipped = evd_digits_at(number, 0) + 1;
     if (skipped >= number.size_bytes) return (struct evd_text){0};
     return (struct evd_text){number.bytes + skipped, number.size_bytes - skipped};
 }
 
 static bool begins_with_part(struct evd_text number) {
-    return count_digits(number) <= MOST_DIGITS && evd_analysis_group_of(number) > 0;
+    return evd_digits_at(number, 0) <= MOST_DIGITS && evd_analysis_group_of(number) > 0;
 }
 
 bool evd_analysis_number_is_valid(struct evd_text number) {
     const struct evd_text place = later_parts(number);
-    return begins_with_part(number) && begins_with_part(place) && number.bytes[count_digits(number)] == '.' &&
-           count_digits(place) == place.size_bytes;
+    return begins_with_part(number) && begins_with_part(place) && number.bytes[evd_digits_at(number, 0)] == '.' &&
+           evd_digits_at(place, 0) == place.size_bytes;
 }
 
 /* The number in an old plan can have more than two parts. */

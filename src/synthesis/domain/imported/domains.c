@@ -3,6 +3,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/base/digits.h"
 #include "evidenced/records/list.h"
 #include "synthesis/domain/imported/mapping.h"
 
@@ -81,9 +82,7 @@ static struct evd_text number_of(struct evd_text code) {
     if (code.size_bytes < 2 || (evd_ascii_lower(code.bytes[0]) != 'd' && evd_ascii_lower(code.bytes[0]) != 'q'))
         return EVD_TEXT("");
     struct evd_text number = {code.bytes + 1, code.size_bytes - 1};
-    size_t digits = 0;
-    while (digits < number.size_bytes && number.bytes[digits] >= '0' && number.bytes[digits] <= '9')
-        digits++;
+    const size_t digits = evd_digits_at(number, 0);
     if (number.size_bytes > digits + 1) return EVD_TEXT("");
     if (digits < number.size_bytes && evd_ascii_lower(number.bytes[digits]) == 'a') number.size_bytes--;
     return number;

@@ -1,5 +1,7 @@
 #include "synthesis/domain/results/printed_share.h"
 
+#include "evidenced/base/digits.h"
+
 #include <assert.h>
 #include <math.h>
 #include <string.h>
@@ -15,13 +17,6 @@ struct number {
     double value, step; /* the step of "12.5" is 0.1 */
     bool is_percent;
 };
-
-static size_t digits_at(const struct reader *reader, size_t at) {
-    size_t end = at;
-    while (end < reader->text.size_bytes && reader->text.bytes[end] >= '0' && reader->text.bytes[end] <= '9')
-        end++;
-    return end - at;
-}
 
 static bool take(struct reader *reader, const char *wanted) {
     const size_t size = strlen(wanted);
@@ -40,8 +35,9 @@ static void skip_spaces(struct reader *reader) {
 static bool take_separator(struct reader *reader, bool *ret_is_decimal) {
     struct reader after = *reader;
     const bool is_comma = take(&after, ",");
-    if ((!is_comma && !take(&after, ".") && !take(&after, "·")) || digits_at(&after, after.at) == 0) return false;
-    *ret_is_decimal = !is_comma || digits_at(&after, after.at) != GROUP_DIGITS;
+    if ((!is_comma && !take(&after, ".") && !take(&after, "·")) || evd_digits_at(after.text, after.at) == 0)
+        return false;
+    *ret_is_decimal = !is_comma || evd_digits_at(after.text, after.at) != GROUP_DIGITS;
     *reader = after;
     return true;
 }
@@ -49,9 +45,9 @@ static bool take_separator(struct reader *reader, bool *ret_is_decimal) {
 static struct number take_number(struct reader *reader) {
     struct number number = {.step = 1};
     bool is_decimal = false;
-    assert(digits_at(reader, reader->at) > 0);
+    assert(evd_digits_at(reader->text, reader->at) > 0);
     do {
-        for (size_t left = digits_at(reader, reader->at); left > 0; left--) {
+        for (size_t left = evd_digits_at(reader->text, reader->at); left > 0; left--) {
             number.value = 10 * number.value + (reader->text.bytes[reader->at++] - '0');
             if (is_decimal) number.step /= 10;
         }
@@ -66,7 +62,7 @@ static struct number take_number(struct reader *reader) {
 static bool take_bracketed(struct reader *reader, struct number *ret_number) {
     if (!take(reader, "(") && !take(reader, "[")) return false;
     skip_spaces(reader);
-    if (digits_at(reader, reader->at) == 0) return false;
+    if (evd_digits_at(reader->text, reader->at) == 0) return false;
     const struct number number = take_number(reader);
     if (!take(reader, ")") && !take(reader, "]")) return false;
     *ret_number = number;
@@ -93,7 +89,7 @@ static enum evd_share_fit fit_of(struct number first, struct number second, bool
 enum evd_share_fit evd_percent_fit(struct evd_text percent, double count, double size) {
     struct reader reader = {.text = percent};
     assert(size > 0);
-    if (digits_at(&reader, 0) == 0) return EVD_SHARE_NOT_PRINTED;
+    if (evd_digits_at(reader.text, 0) == 0) return EVD_SHARE_NOT_PRINTED;
     return is_share(take_number(&reader), count, size) ? EVD_SHARE_FITS : EVD_SHARE_DIFFERS;
 }
 
@@ -101,7 +97,7 @@ enum evd_share_fit evd_printed_share_fit(struct evd_text text, double count, dou
     assert(size > 0);
     enum evd_share_fit best = EVD_SHARE_NOT_PRINTED;
     for (struct reader reader = {.text = text}; reader.at < text.size_bytes;) {
-        if (digits_at(&reader, reader.at) == 0) {
+        if (evd_digits_at(reader.text, reader.at) == 0) {
             reader.at++;
             continue;
         }

@@ -1,11 +1,6 @@
 #include "evidenced/synthesis/domain/wording/name_order.h"
 
-static size_t digits_at(struct evd_text text, size_t first) {
-    size_t end = first;
-    while (end < text.size_bytes && text.bytes[end] >= '0' && text.bytes[end] <= '9')
-        end++;
-    return end - first;
-}
+#include "evidenced/base/digits.h"
 
 int evd_name_order(struct evd_text a, struct evd_text b) {
     size_t at = 0;
@@ -13,7 +8,7 @@ int evd_name_order(struct evd_text a, struct evd_text b) {
         at++;
     while (at > 0 && a.bytes[at - 1] >= '0' && a.bytes[at - 1] <= '9')
         at--;
-    const size_t left = digits_at(a, at), right = digits_at(b, at);
+    const size_t left = evd_digits_at(a, at), right = evd_digits_at(b, at);
     if (left > 0 && right > 0 && left != right) return left < right ? -1 : 1;
     return evd_text_compare(a, b);
 }

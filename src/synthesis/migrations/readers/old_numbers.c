@@ -2,20 +2,15 @@
 #include "evidenced/synthesis/migrations/readers/old_numbers.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/base/digits.h"
 #include "evidenced/records/keys.h"
-
-static bool is_digit(char byte) {
-    return byte >= '0' && byte <= '9';
-}
 
 /* The "1.2" of "1.2 Pain", but also the "2.5" of "2.5 mg". Empty for another name. */
 static struct evd_text leading_number(struct evd_text name) {
-    size_t digits = 0;
-    while (digits < name.size_bytes && is_digit(name.bytes[digits]))
-        digits++;
+    const size_t digits = evd_digits_at(name, 0);
     size_t end = digits;
-    while (end < name.size_bytes && (name.bytes[end] == '.' || is_digit(name.bytes[end])))
-        end++;
+    while (end < name.size_bytes && name.bytes[end] == '.')
+        end += 1 + evd_digits_at(name, end + 1);
     const bool is_number = digits > 0 && end > digits + 1 && end < name.size_bytes && name.bytes[end] == ' ';
     return is_number ? ((struct evd_text){name.bytes, end}) : ((struct evd_text){0});
 }
