@@ -4,6 +4,7 @@
 #include "evidenced/domain/error_codes.h"
 #include "evidenced/records/list.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 enum { MOST_DIGITS = 4 };
@@ -87,24 +88,28 @@ struct evd_text evd_analysis_numbered_title(const struct evd_analysis *analysis,
     return evd_text_print(arena, EVD_TEXT_FMT " " EVD_TEXT_FMT, EVD_TEXT_ARG(analysis->number), EVD_TEXT_ARG(title));
 }
 
-static struct evd_text text_at(const char *bytes) {
-    struct evd_text text;
-    memcpy(&text, bytes, sizeof text);
-    return text;
+struct numbered_item {
+    struct evd_text number;
+    size_t place; /* as given, because qsort is not stable */
+};
+
+static int by_number_and_place(const void *left, const void *right) {
+    const struct numbered_item *a = left, *b = right;
+    const int order = evd_analysis_number_compare(a->number, b->number);
+    return order != 0 ? order : (a->place > b->place) - (a->place < b->place);
 }
 
 void evd_sort_by_number(void *items, size_t count, size_t item_bytes, size_t offset, struct evd_arena *arena) {
     if (count < 2) return;
     const char *given = evd_arena_copy(arena, items, count * item_bytes);
+    struct numbered_item *order = EVD_NEW_ARRAY(arena, struct numbered_item, count);
     for (size_t i = 0; i < count; i++) {
-        const struct evd_text number = text_at(given + i * item_bytes + offset);
-        size_t earlier = 0;
-        for (size_t other = 0; other < count; other++) {
-            const int order = evd_analysis_number_compare(text_at(given + other * item_bytes + offset), number);
-            earlier += order < 0 || (order == 0 && other < i);
-        }
-        memcpy((char *)items + earlier * item_bytes, given + i * item_bytes, item_bytes);
+        order[i].place = i;
+        memcpy(&order[i].number, given + i * item_bytes + offset, sizeof order[i].number);
     }
+    qsort(order, count, sizeof *order, by_number_and_place);
+    for (size_t i = 0; i < count; i++)
+        memcpy((char *)items + i * item_bytes, given + order[i].place * item_bytes, item_bytes);
 }
 
 static bool is_imported(const struct evd_analysis_plan *plan, const struct evd_analysis_exclusion *exclusion) {
