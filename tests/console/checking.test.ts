@@ -96,3 +96,13 @@ story('the stage offers checking, which removes Finalise all and makes invitatio
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/team`);
   await page.getByRole('checkbox', { name: 'Resolver', checked: true }).first().waitFor();
 });
+
+story('the lines of an animal review count animals', async () => {
+  const { review, ada, ben } = await checkingTeam(daemon);
+  const statements = { kind: 'intervention', subjects: 'animals' };
+  await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements }));
+  const page = await open(ben, await addExtracted(review, ada, { pdf: PDF }));
+  await currentLine(page).waitFor();
+  await confirmUpTo(page, 'Exacerbations, 6 months, Action plan');
+  await sees(currentLine(page), '26 with the event, of 156 animals analysed');
+});

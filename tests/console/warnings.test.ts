@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { subjectsIn } from '../../web/src/rules/subjects.js';
 import { numberWarnings } from '../../web/src/rules/warnings.js';
 import { TEMPLATES } from './templates.js';
 
@@ -48,6 +49,22 @@ test('impossible numbers are reported at their question', () => {
       expected,
     );
   }
+});
+
+test('warnings use the review’s word for those who were studied', () => {
+  function warned(statements: Parameters<typeof subjectsIn>[0], n: number) {
+    const answers = Object.entries({ n, events: 11 }).map(([question, value]) => ({
+      question,
+      value,
+      path: paths['outcome'],
+    }));
+    return numberWarnings(questions, answers, subjectsIn(statements))[0]!.message;
+  }
+  assert.equal(warned({ subjects: 'animals' }, 10), 'There are more events (11) than animals (10).');
+  assert.equal(warned({ subjects: 'animals' }, 0), 'There must be at least one animal.');
+  assert.equal(warned({ subjects: 'other', subjectsName: 'plots' }, 10), 'There are more events (11) than plots (10).');
+  assert.equal(warned({ subjects: 'other' }, 0), 'There must be at least one sample.');
+  assert.equal(warned({}, 0), 'There must be at least one participant.');
 });
 
 test('a crossover trial gets a warning until all of its results are estimates', () => {

@@ -1,11 +1,17 @@
 // Numbers that cannot be true. The effect table leaves out the same ones (src/synthesis/domain/results/result.c), and
 // tests/console/impossible.test.ts runs one table of cases on both.
+import type { Subjects } from './subjects';
 import type { Question } from './tree';
 
 export type Measure = NonNullable<Question['measures']>;
 
 /** One result. A missing number is NaN, for which every comparison is false. */
-export type Result = { number: (measure: Measure) => number; isRatio: boolean; isProportion: boolean };
+export type Result = {
+  number: (measure: Measure) => number;
+  isRatio: boolean;
+  isProportion: boolean;
+  subjects: Subjects;
+};
 
 type Rule = (value: number, result: Result) => string | false;
 
@@ -14,15 +20,17 @@ const QUANTILES: Measure[] = ['minimum', 'q1', 'median', 'q3', 'maximum'];
 
 const count: Rule = (value) => value < 0 && 'The number of events cannot be negative.';
 
-const atMostParticipants: Rule = (value, { number }) => {
+const atMostParticipants: Rule = (value, { number, subjects }) => {
   const participants = number('participants');
   return (
-    participants > 0 && value > participants && `There are more events (${value}) than participants (${participants}).`
+    participants > 0 &&
+    value > participants &&
+    `There are more events (${value}) than ${subjects.many} (${participants}).`
   );
 };
 
-const wholeForEvents: Rule = (value, { number }) =>
-  value % 1 > 0 && (number('events') >= 0 || number('cases') >= 0) && 'Events need a whole number of participants.';
+const wholeForEvents: Rule = (value, { number, subjects }) =>
+  value % 1 > 0 && (number('events') >= 0 || number('cases') >= 0) && `Events need a whole number of ${subjects.many}.`;
 
 const notNegative =
   (name: string): Rule =>
@@ -35,9 +43,10 @@ const isOfOne = ({ number }: Result) => number('participants') === 1 && Number.i
 const spreadOfOne =
   (name: string): Rule =>
   (_, result) =>
-    isOfOne(result) && `One participant has no ${name}. Check n, unless a shared control was divided.`;
+    isOfOne(result) && `One ${result.subjects.one} has no ${name}. Check n, unless a shared control was divided.`;
 
-const intervalOfOne: Rule = (_, result) => isOfOne(result) && 'A confidence interval needs at least two participants.';
+const intervalOfOne: Rule = (_, result) =>
+  isOfOne(result) && `A confidence interval needs at least two ${result.subjects.many}.`;
 
 const positiveRatio: Rule = (value, { isRatio }) => isRatio && value <= 0 && 'A ratio must be above zero.';
 
@@ -56,7 +65,7 @@ const ordered =
     'The minimum, Q1, median, Q3 and maximum must be in rising order.';
 
 const RULES: Partial<Record<Measure, Rule[]>> = {
-  participants: [(value) => value < 1 && 'There must be at least one participant.', wholeForEvents],
+  participants: [(value, { subjects }) => value < 1 && `There must be at least one ${subjects.one}.`, wholeForEvents],
   events: [count, atMostParticipants],
   cases: [count, (value, result) => Number.isNaN(result.number('personTime')) && atMostParticipants(value, result)],
   eventCount: [count],
@@ -81,7 +90,8 @@ const RULES: Partial<Record<Measure, Rule[]>> = {
   ...Object.fromEntries(DIAGNOSTIC.map((measure) => [measure, [notNegative('count')]])),
   trueNegatives: [
     notNegative('count'),
-    (_, { number }) => DIAGNOSTIC.every((cell) => number(cell) === 0) && 'There must be at least one participant.',
+    (_, { number, subjects }) =>
+      DIAGNOSTIC.every((cell) => number(cell) === 0) && `There must be at least one ${subjects.one}.`,
   ],
 };
 

@@ -4,6 +4,7 @@ import { groupBy, keyOf, type Answer, type Path, type Question } from './tree';
 import { measureWithId } from './analysis';
 import { biasWarning } from './overall-bias';
 import { impossibility, type Measure } from './impossible';
+import { PARTICIPANTS } from './subjects';
 
 /** A sentence for the reviewer, about the answer at `place`. */
 export type NumberWarning = { place: Place; message: string };
@@ -15,7 +16,7 @@ const ARM_RESULTS: unknown[] = ['events', 'mean', 'median', 'eventCount'];
 const frameKey = (path: Path): string => keyOf({ question: '', path });
 
 /** These never stop a reviewer's Save or Complete: a paper may really print such numbers. */
-export function numberWarnings(questions: Question[], answers: Answer[]): NumberWarning[] {
+export function numberWarnings(questions: Question[], answers: Answer[], subjects = PARTICIPANTS): NumberWarning[] {
   const byId = new Map(questions.map((question) => [question.id, question]));
   const measured = answers.flatMap((answer): Measured[] => {
     const question = byId.get(answer.question);
@@ -72,6 +73,7 @@ export function numberWarnings(questions: Question[], answers: Answer[]): Number
       number: (other) => Number(other === 'participants' ? participants(path) : find(path, other)?.answer.value),
       isRatio: !!estimated?.isRatio,
       isProportion: !!estimated?.mayBePercent && !/%|per ?cent/i.test(unitAt(path)),
+      subjects,
     });
   }
 

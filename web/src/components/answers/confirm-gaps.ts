@@ -2,6 +2,7 @@
 import type { Place } from '@evidenced/client';
 import { count } from '../../rules/format';
 import { mildOveralls } from '../../rules/overall-bias';
+import type { Subjects } from '../../rules/subjects';
 import { quotedLabels, type FormTree, type Question } from '../../rules/tree';
 import { numberWarnings } from '../../rules/warnings';
 import { askToConfirm } from '../../ui/dialog';
@@ -51,23 +52,25 @@ const NO_NUMBERS: Question['measures'][] = ['design', 'biasOverall'];
 /** The daemon refuses more of these than participants, so there is nothing to ask. */
 const COUNTS: Question['measures'][] = ['events', 'cases'];
 
-function aboutImpossible(tree: FormTree): Confirmation[] {
-  const details = numberWarnings([...tree.questions.values()], tree.inOrder()).flatMap(({ place, message }) => {
-    const { measures } = tree.questions.get(place.question)!;
-    const isRefused = COUNTS.includes(measures) && Number(tree.answerAt(place)?.value) > 0;
-    const isAsked = !isRefused && !NO_NUMBERS.includes(measures) && !tree.isUnderRemovedOutcome(place);
-    return isAsked ? `${tree.fullLabel(place)}: ${message}` : [];
-  });
+function aboutImpossible(tree: FormTree, subjects: Subjects): Confirmation[] {
+  const details = numberWarnings([...tree.questions.values()], tree.inOrder(), subjects).flatMap(
+    ({ place, message }) => {
+      const { measures } = tree.questions.get(place.question)!;
+      const isRefused = COUNTS.includes(measures) && Number(tree.answerAt(place)?.value) > 0;
+      const isAsked = !isRefused && !NO_NUMBERS.includes(measures) && !tree.isUnderRemovedOutcome(place);
+      return isAsked ? `${tree.fullLabel(place)}: ${message}` : [];
+    },
+  );
   const question = `${count(details.length, 'number')} cannot be right, and may be left out of the plots. Finalise?`;
   return details.length > 0 ? [{ question, details: details.slice(0, MAX_LISTED) }] : [];
 }
 
 /** Resolves to whether to go on. `isPartial`: the reviewer is not asked for the whole form, so it may lack arms and results. */
-export async function confirmGaps(tree: FormTree, verb: Verb, isPartial = false): Promise<boolean> {
+export async function confirmGaps(tree: FormTree, verb: Verb, subjects: Subjects, isPartial = false): Promise<boolean> {
   const gaps = warningsOf(tree).filter(({ kind }) => !isPartial || (kind !== 'noArms' && kind !== 'noResults'));
   // The reviewers have confirmed what they omitted, so Finalise does not ask again at each correction.
   const confirmations = [
-    ...(verb === 'Complete' ? aboutOmissions(gaps) : aboutImpossible(tree)),
+    ...(verb === 'Complete' ? aboutOmissions(gaps) : aboutImpossible(tree, subjects)),
     ...aboutDoubts(tree, gaps, verb),
     ...aboutOveralls(tree, verb),
   ];

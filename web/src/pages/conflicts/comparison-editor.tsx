@@ -3,6 +3,7 @@ import { Reconciliation } from '@evidenced/client';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { tracked } from '../../api/commands';
 import { useProject } from '../../api/context';
+import { useSubjects } from '../../api/subjects';
 import { problemOf } from '../../api/project-api';
 import { listedIfCutOff } from '../../api/unfinished';
 import { confirmGaps, confirmUndecided } from '../../components/answers/confirm-gaps';
@@ -48,6 +49,7 @@ import { useSettling } from './use-settling';
 type EditorProps = { stage: string; opened: OpenedComparison; reopen: () => Promise<void> };
 
 export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
+  const subjects = useSubjects();
   const { api, link } = useProject(),
     navigate = useNavigate(),
     action = useAction();
@@ -150,7 +152,7 @@ export function ComparisonEditor({ stage, opened, reopen }: EditorProps) {
   async function publish(leaveUnchecked = false) {
     setRefused(left.length > 0);
     if (left.length > 0) return settling.moveTo({});
-    if (!(await confirmGaps(form.tree, 'Finalise'))) return;
+    if (!(await confirmGaps(form.tree, 'Finalise', subjects))) return;
     const unchosen = openKeys(rows, autosave.resolution);
     const disputed = rows.filter((row) => unchosen.has(keyOf(row)));
     if (!(await confirmUndecided(form.tree, disputed))) return;

@@ -3,6 +3,7 @@ import type { Draft, Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../../api/project-api';
 import { projectLink, useProject } from '../../api/context';
+import { useSubjects } from '../../api/subjects';
 import { AnswerValidator } from '../../api/validation';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormOutline } from '../../components/answers/form-outline';
@@ -107,6 +108,7 @@ async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSigna
 }
 
 function Editor({ stage, study, opened }: Props & { opened: Awaited<ReturnType<typeof open>> }) {
+  const subjects = useSubjects();
   const { api, link, archived } = useProject(),
     navigate = useNavigate(),
     action = useAction(),
@@ -151,7 +153,10 @@ function Editor({ stage, study, opened }: Props & { opened: Awaited<ReturnType<t
 
   async function complete() {
     // A form that will be refused gets its errors marked first.
-    if (!opened.validator.hasRefused(submitted()) && !(await confirmGaps(form.tree, 'Complete', opened.isSuccessor)))
+    if (
+      !opened.validator.hasRefused(submitted()) &&
+      !(await confirmGaps(form.tree, 'Complete', subjects, opened.isSuccessor))
+    )
       return;
     source.takePrerequisites();
     await submit('complete');

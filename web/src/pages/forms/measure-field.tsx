@@ -1,6 +1,7 @@
 // A question's part in the effect table or the risk-of-bias exports.
 import { hasElements, type Question } from '../../rules/tree';
 import { useProject } from '../../api/context';
+import { useSubjects } from '../../api/subjects';
 import { useTemplates } from '../../api/templates';
 import { templateOf } from '../../rules/templates';
 import { Field } from '../../ui/controls';
@@ -18,9 +19,9 @@ const MEASURES: Record<Measure, [string, Kind[]]> = {
   sham: ['The arm’s sham, for a normalised mean difference', ['reference']],
   outcome: ['The outcome', ['unit', 'reference', 'choice', 'text']],
   time: ['The time point', ['unit', 'reference', 'choice', 'text', 'integer', 'decimal']],
-  participants: ['The number of participants', NUMBER],
+  participants: ['The number of {subjects}', NUMBER],
   armSize: ['An arm’s n, for its results that have none', ['integer']],
-  events: ['The number of participants with the event', ['integer']],
+  events: ['The number of {subjects} with the event', ['integer']],
   mean: ['The mean', ['integer', 'decimal']],
   sd: ['The standard deviation (SD)', ['integer', 'decimal', 'series']],
   se: ['The standard error (SE)', ['integer', 'decimal', 'series']],
@@ -65,6 +66,7 @@ const MEASURES: Record<Measure, [string, Kind[]]> = {
 
 export function MeasureField({ draft, question }: { draft: FormDraft; question: Question }) {
   const templates = useTemplates(useProject().api.client).value;
+  const subjects = useSubjects();
   const kind = hasElements(question) ? 'unit' : question.kind;
   const offered = Object.entries(MEASURES).filter(
     ([id, [, kinds]]) => kinds.includes(kind) || id === question.measures,
@@ -82,7 +84,7 @@ export function MeasureField({ draft, question }: { draft: FormDraft; question: 
       <select value={question.measures ?? ''} onChange={(event) => choose(event.currentTarget.value)}>
         <option value="">None of these</option>
         {offered.map(([id, [name]]) => (
-          <option value={id}>{name}</option>
+          <option value={id}>{name.replace('{subjects}', () => subjects.many)}</option>
         ))}
       </select>
     </Field>

@@ -1,4 +1,5 @@
 // The values of the current line, large enough to hold against the paper.
+import { useSubjects } from '../../../api/subjects';
 import { isNumeric } from '../../../components/answers/table/cells';
 import { hasNumber } from '../../../rules/corrections';
 import { doubtsOf } from '../../../rules/doubts';
@@ -17,6 +18,7 @@ function isMissingFromQuotes({ node: { question, answer } }: Cell): boolean {
 /** `earlier` is what the study's final answers say, if that differs. */
 export function CheckValues({ line, earlier }: { line: Line; earlier?: string }) {
   const { cells, details, kind } = line;
+  const subjects = useSubjects();
   const isBlank = cells.every(({ text }) => text === undefined);
   const shown = isBlank ? [] : cells.filter(({ text }) => kind !== 'row' || text !== undefined);
   const blanks = kind === 'row' ? [...cells, ...details].filter(({ text }) => text === undefined) : [];
@@ -37,7 +39,7 @@ export function CheckValues({ line, earlier }: { line: Line; earlier?: string })
       <p class="values">
         {isBlank && <i class="blank">{blankText(line)}</i>}
         {shown.map((cell) => {
-          const { before, after } = wordsAround(cell, line);
+          const { before, after } = wordsAround(cell, line, subjects);
           const Value = cell.node.answer?.quotes?.[0] ? 'mark' : 'b';
           return (
             <span>

@@ -1,4 +1,5 @@
 // A line's values in words. Pure.
+import type { Subjects } from '../../../rules/subjects';
 import { placeOf, type FormTree, type Question } from '../../../rules/tree';
 import { PRINTED_PAIRS } from '../differences';
 import { textAt, type Cell, type Line } from './lines';
@@ -49,10 +50,14 @@ export function extractedText(line: Line, extracted: FormTree): string | undefin
 }
 
 /** What stands before and after a number of the current row, so that the row reads as a sentence. */
-export function wordsAround(cell: Cell, { kind, cells }: Line): { before?: string; after?: string } {
+export function wordsAround(
+  cell: Cell,
+  { kind, cells }: Line,
+  subjects: Subjects,
+): { before?: string; after?: string } {
   const comma = cell === cells.filter(({ text }) => text !== undefined).at(-1) ? '' : ',';
   if (kind !== 'row') return { before: cell.name };
   if (measureOf(cell) === 'events') return { after: `with the event${comma}` };
-  if (measureOf(cell) === 'participants') return { before: 'of', after: `participants analysed${comma}` };
+  if (measureOf(cell) === 'participants') return { before: 'of', after: `${subjects.many} analysed${comma}` };
   return { before: cell.name };
 }
