@@ -5,6 +5,8 @@
 #include "reclaim.h"
 
 #include "checkpoint.h"
+#include "evidenced/base/clock.h"
+#include "evidenced/base/limits.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -206,8 +206,8 @@ static void reclaim_erased(struct evd_embedded *store) {
     struct evd_reclaim *reclaim = &store->reclaim;
     int64_t begun_ms = now_ms();
     const bool is_hurried = atomic_exchange(&reclaim->is_hurried, false);
-    reclaim->is_awaited |= is_hurried;
     if ((!is_hurried && begun_ms < reclaim->purge_at_ms) || !take_due(reclaim, EVD_GARBAGE_ERASED)) return;
+    reclaim->is_awaited |= is_hurried;
     if (!reclaim->is_awaited && evd_purge_may_wait(store)) {
         evd_reclaim_notify(reclaim, EVD_GARBAGE_ERASED);
         return;
