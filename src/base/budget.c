@@ -63,8 +63,8 @@ size_t evd_budget_work_bytes(const struct evd_budget *budget) {
     return less(budget->held_bytes, budget->cache.held_bytes);
 }
 
-size_t evd_budget_spare_bytes(const struct evd_budget *budget) {
-    return budget->held_bytes <= budget->limit_bytes / 4 * 3 ? budget->limit_bytes / 10 : 0;
+size_t evd_budget_spare_bytes(const struct evd_budget *budget, bool is_lent) {
+    return budget->held_bytes <= budget->limit_bytes / 8 * (is_lent ? 6 : 5) ? budget->limit_bytes / 10 : 0;
 }
 
 bool evd_budget_is_ample(const struct evd_budget_account *account) {

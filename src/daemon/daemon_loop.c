@@ -10,6 +10,7 @@
 #include "evidenced/store/embedded.h"
 
 #include <assert.h>
+#include <malloc.h>
 #include <unistd.h>
 
 enum {
@@ -91,9 +92,12 @@ static void on_probe(uv_timer_t *timer) {
 }
 
 /* With only its own block cache, the store decompresses most records of a large review anew for each report. */
-static void lend_spare_memory(const struct evd_daemon *daemon) {
-    if (evd_config_store(daemon->config) == EVD_CONFIG_STORE_EMBEDDED)
-        evd_embedded_lend_memory(daemon->store, evd_budget_spare_bytes(&daemon->budget));
+static void lend_spare_memory(struct evd_daemon *daemon) {
+    const size_t spare_bytes = evd_budget_spare_bytes(&daemon->budget, daemon->lent_bytes > 0);
+    if (evd_config_store(daemon->config) != EVD_CONFIG_STORE_EMBEDDED || spare_bytes == daemon->lent_bytes) return;
+    daemon->lent_bytes = spare_bytes;
+    evd_embedded_lend_memory(daemon->store, spare_bytes);
+    if (spare_bytes == 0) (void)malloc_trim(0); /* the heaps would keep the freed blocks */
 }
 
 static void on_reap(uv_timer_t *timer) {

@@ -63,6 +63,7 @@ struct evd_daemon {
     struct evd_console *console;
     struct evd_spool *spool;
     struct evd_budget budget;
+    size_t lent_bytes;                    /* of the budget, to the embedded store */
     struct evd_operations *operations;    /* who waits for one */
     char handed[EVD_SYSTEMD_WHERE_BYTES]; /* the API's socket, when it was handed over; else empty */
     struct evd_http_server *servers[EVD_DOOR_COUNT];

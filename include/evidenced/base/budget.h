@@ -70,9 +70,9 @@ size_t evd_budget_work_bytes(const struct evd_budget *budget);
 
 /**
  * What a cache outside the budget may use until it asks again: a tenth of the budget, while at most 3/4 are held. Only
- * urgent work can then reach the memory that it uses.
+ * urgent work can then reach that memory. A cache that has given it back waits for 5/8, so that it does not flap.
  */
-size_t evd_budget_spare_bytes(const struct evd_budget *budget);
+size_t evd_budget_spare_bytes(const struct evd_budget *budget, bool is_lent);
 
 /* In these functions, `account` may be NULL for memory outside any budget. */
 

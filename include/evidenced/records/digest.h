@@ -1,4 +1,5 @@
-/* Digests of records, for the keys of caches. Pure. */
+/* Digests of records, for the keys of caches. They are table keys (base/table_key.h), so never store or show one. Pure.
+ */
 #ifndef EVIDENCED_RECORDS_DIGEST_H
 #define EVIDENCED_RECORDS_DIGEST_H
 

@@ -118,13 +118,15 @@ END_TEST
 START_TEST(only_urgent_work_reaches_the_spare_memory) {
     struct evd_budget budget = {.limit_bytes = 1000 * EVD_MIB, .held_bytes = 750 * EVD_MIB};
     struct evd_budget_account small = {.budget = &budget, .is_never_large = true};
-    const size_t spare_bytes = evd_budget_spare_bytes(&budget);
+    const size_t spare_bytes = evd_budget_spare_bytes(&budget, true);
     ck_assert_uint_eq(spare_bytes, 100 * EVD_MIB);
     while (evd_budget_take(&small, EVD_MIB))
-        ck_assert_uint_eq(evd_budget_spare_bytes(&budget), 0);
+        ck_assert_uint_eq(evd_budget_spare_bytes(&budget, true), 0);
     ck_assert_uint_le(budget.held_bytes + spare_bytes, budget.limit_bytes);
     evd_budget_release(&small, small.held_bytes);
-    ck_assert_uint_eq(evd_budget_spare_bytes(&budget), spare_bytes);
+    ck_assert_uint_eq(evd_budget_spare_bytes(&budget, false), 0);
+    budget.held_bytes = 625 * EVD_MIB;
+    ck_assert_uint_eq(evd_budget_spare_bytes(&budget, false), spare_bytes);
 }
 END_TEST
 
