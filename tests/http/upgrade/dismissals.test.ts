@@ -6,7 +6,7 @@ import { ADJUSTED, ESTIMATE_QUESTIONS, estimates, study } from '../support/obser
 import { reviewOf } from '../support/outcome-form.js';
 import { body } from '../support/screening.js';
 import { withUnusableMedian } from '../support/unusable.js';
-import { testUpgrade, upgrade } from '../support/upgrade.js';
+import { compatible, replace, testUpgrade, upgrade } from '../support/upgrade.js';
 
 testUpgrade(
   'a dismissal covers each part of a finding that is now divided',
@@ -53,3 +53,17 @@ testUpgrade('a dismissal of unusable numbers still holds', { from: ['0.9.0'] }, 
   await made.post('checks/reopen', { findingId });
   assert.equal((await finding()).accepted, undefined);
 });
+
+testUpgrade(
+  'the release finds a dismissal of unusable numbers from before the activation',
+  { from: compatible },
+  async ({ daemon }) => {
+    const released = daemon.released!;
+    const { made, finding } = await withUnusableMedian(daemon);
+    await upgrade(daemon);
+    await made.post('checks/accept', { findingId: (await finding()).id, reason: 'As printed' });
+
+    await replace(daemon, released);
+    assert.equal((await finding()).accepted?.reason, 'As printed');
+  },
+);

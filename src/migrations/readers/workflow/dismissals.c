@@ -2,6 +2,7 @@
 #include "evidenced/migrations/readers/workflow/dismissals.h"
 
 #include "evidenced/runtime/call.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/reader.h"
 
 enum { BATCH_FINDINGS = EVD_LIMIT_READ_KEYS / 2 };
@@ -35,6 +36,11 @@ static void read_batch(struct evd_call *call, const struct evd_finding_ids *find
         }
     }
     if (has_lead) evd_reader_fetch(call);
+}
+
+struct evd_finding_ids evd_finding_ids_at_level(struct evd_call *call, struct evd_finding_ids ids) {
+    if (evd_call_level(call) < EVD_LEVEL_SAFE_DEFAULTS) ids.key = ids.old_key;
+    return ids;
 }
 
 static bool needs_old_key(const struct evd_finding_ids *finding, const struct evd_dismissal *found) {

@@ -298,9 +298,10 @@ struct evd_review_checks evd_report_findings(struct evd_call *call, const struct
     struct evd_finding_ids *ids = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_finding_ids, count);
     for (size_t kind = 0; kind < EVD_CHECKLIST_KINDS; kind++)
         for (size_t i = 0; i < checklist->counts[kind]; i++) {
-            ids[view.findings.count] = checklist->findings[kind][i]->ids;
+            struct evd_checklist_finding finding = *checklist->findings[kind][i];
+            ids[view.findings.count] = finding.ids = evd_finding_ids_at_level(call, finding.ids);
             view.findings.items[view.findings.count++] =
-                show_finding(&shown, &evd_checklist_kinds[kind], checklist->findings[kind][i], evd_call_arena(call));
+                show_finding(&shown, &evd_checklist_kinds[kind], &finding, evd_call_arena(call));
         }
     read_acceptances(call, ids, &view);
     return view;

@@ -22,4 +22,7 @@ struct evd_dismissal {
 const struct evd_dismissal *evd_dismissals_read(struct evd_call *call, const struct evd_finding_ids *findings,
                                                 size_t count);
 
+/** Until the activation, the old key stands for the key, so that 0.9.0 finds what is dismissed meanwhile. */
+struct evd_finding_ids evd_finding_ids_at_level(struct evd_call *call, struct evd_finding_ids ids);
+
 #endif
