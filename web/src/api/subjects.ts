@@ -3,9 +3,9 @@ import { subjectsIn, type Subjects } from '../rules/subjects';
 import { useProject } from './context';
 import { useRead } from './query';
 
-/** "Participants" until the protocol is read. Only its own page changes the word, so a Save does not read it again. */
+/** "Participants" until the protocol is read. A page reads it once, because neither a Save nor a check changes it. */
 export function useSubjects(): Subjects {
   const { api } = useProject();
   const read = () => api.get('/protocol', {}, { statementsOnly: true });
-  return subjectsIn(useRead(['subjects'], read, { meta: { isSnapshot: true } }).value?.statements);
+  return subjectsIn(useRead(['subjects'], read, { staleTime: Infinity, meta: { isSnapshot: true } }).value?.statements);
 }

@@ -1,6 +1,7 @@
 // One study's answers, to be confirmed one at a time against its paper.
 import { useMemo, useState } from 'preact/hooks';
 import { useProject } from '../../../api/context';
+import { useSubjects } from '../../../api/subjects';
 import { readFinalAnswers } from '../../../components/answers/final-answer-tree';
 import type { LiveForm } from '../../../components/answers/use-form';
 import { finalAnswersWithCopies } from '../../../rules/resolution';
@@ -36,6 +37,7 @@ export function CheckList({ opened: { ids, questions, comparison }, checking, fo
   const final = useLoad(async () => (task.goldId ? readFinalAnswers(api, ids.study, ids.form) : null), [task.goldId])
     .value?.tree;
   const { lines, open, current, isWaiting } = checking;
+  useSubjects(); // keeps the answer while the lines' cards come and go
   const [isUnfolded, setUnfolded] = useState(false);
   const drawnAt = usePaper(ids.study, checking);
   const shownAt = isBusy || isWaiting ? undefined : drawnAt;
