@@ -34,6 +34,9 @@ story('an imported analysis is renamed, renumbered and copied, and never shows t
   const heading = page.locator('.analysis h2').first();
   await sees(heading, /^10\.1 2\.5 Gy/);
   await audit(page, 'analysis-numbered');
+  const protocol = await open(review.admin, `/projects/${review.project}/protocol`);
+  await protocol.getByRole('link', { name: '10.1 2.5 Gy', exact: true }).waitFor();
+  await protocol.getByRole('link', { name: '2.1 Stroke', exact: true }).waitFor();
 
   await edit();
   await number.fill('');

@@ -4,6 +4,7 @@ import { Certainty } from '../../components/grade/certainty';
 import { Diamond } from '../../components/grade/diamond';
 import { Headline } from '../../components/grade/headline';
 import { measureOf } from '../../rules/analysis';
+import { withNumber } from '../../rules/analysis-number';
 import { effectLinesOf } from '../../rules/conclusions';
 import { Icon } from '../../ui/icon';
 import { Loaded } from '../../ui/layout';
@@ -28,7 +29,7 @@ export function MainResultCard({ loading, isFinal, onHide }: Props) {
       <div class="row">
         <h2 class="eyebrow grow">
           {isFinal ? 'Main result' : 'Main result so far'}
-          {result && ` · ${result.title}`}
+          {result && ` · ${withNumber(result.analysis, result.title)}`}
         </h2>
         <a class="onward" href={analysis ? link('analyses', analysis.id) : link('analyses')}>
           See the forest plot <Icon name="right" />

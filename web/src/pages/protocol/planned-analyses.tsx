@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import type { FormOutcomes } from '../../components/outcome-list/form-outcomes';
 import { measureOf, measureWithId, modelOf, type ModelChoice } from '../../rules/analysis';
+import { withNumber } from '../../rules/analysis-number';
 import type { Scope } from '../../rules/outcome-meaning';
 import { useRestrictionText } from '../../components/plots/use-restriction-text';
 import { Passage } from './passage';
@@ -59,10 +60,12 @@ export function PlannedAnalyses({ plan: { items, sorting, methods }, plannedIds,
         </tr>
       </thead>
       <tbody>
-        {listed.map(({ id, definition }) => (
+        {listed.map(({ id, definition, ...numbering }) => (
           <tr key={id}>
             <td>
-              <a href={archived ? link('analyses', id) : link('analyses', id, 'edit')}>{nameOf(definition)}</a>
+              <a href={archived ? link('analyses', id) : link('analyses', id, 'edit')}>
+                {withNumber(numbering, nameOf(definition))}
+              </a>
             </td>
             <td>{comparisonOf(definition)}</td>
             <td>{definition.outcomes.join(', ')}</td>
