@@ -64,7 +64,7 @@ size_t evd_budget_work_bytes(const struct evd_budget *budget) {
 }
 
 size_t evd_budget_spare_bytes(const struct evd_budget *budget, bool is_lent) {
-    return budget->held_bytes <= budget->limit_bytes / 8 * (is_lent ? 6 : 5) ? budget->limit_bytes / 10 : 0;
+    return budget->held_bytes <= budget->limit_bytes / 8 * (is_lent ? 6 : 5) ? budget->limit_bytes / 20 : 0;
 }
 
 bool evd_budget_is_ample(const struct evd_budget_account *account) {

@@ -69,7 +69,7 @@ struct evd_budget_account {
 size_t evd_budget_work_bytes(const struct evd_budget *budget);
 
 /**
- * What a cache outside the budget may use until it asks again: a tenth of the budget, while at most 3/4 are held. Only
+ * What a cache outside the budget may use until it asks again: 1/20 of the budget, while at most 3/4 are held. Only
  * urgent work can then reach that memory. A cache that has given it back waits for 5/8, so that it does not flap.
  */
 size_t evd_budget_spare_bytes(const struct evd_budget *budget, bool is_lent);
