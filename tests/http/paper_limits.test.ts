@@ -193,5 +193,5 @@ test('an amendment names the comparison of an analysis that shares its name', as
   await redefine(review, first.id, { name: 'Death' });
   await redefine(review, second.id, { name: 'Death', measure: 'OR' });
   const [{ summary }] = (await get('/protocol')).amendments;
-  assert.equal(summary, 'The analysis “Death” (“Heparin” versus “Placebo”) was changed in its effect measure.');
+  assert.equal(summary, 'The analysis “2.1 Death” (“Heparin” versus “Placebo”) was changed in its effect measure.');
 });
