@@ -1,5 +1,5 @@
 /*
- * Keys for maps and caches in memory. They are 128 bits of SipHash, which costs a tenth of evd_uuid_derive's SHA-256.
+ * Keys for maps and caches in memory. They are 128 bits of SipHash, which is cheaper than the SHA-256 of ids.
  * Their values may change with any release, so never store one, show one, or order a result by one. Pure.
  */
 #ifndef EVIDENCED_BASE_TABLE_KEY_H
