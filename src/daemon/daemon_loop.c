@@ -91,7 +91,7 @@ static void on_probe(uv_timer_t *timer) {
     daemon->probing = uv_queue_work(&daemon->loop, &daemon->probe, probe_works, probe_worked) == 0;
 }
 
-/* With only its own block cache, the store decompresses most records of a large review anew for each report. */
+/* With only its own block cache, the store decompresses most records of a large review again for each report. */
 static void lend_spare_memory(struct evd_daemon *daemon) {
     const size_t spare_bytes = evd_budget_spare_bytes(&daemon->budget, daemon->lent_bytes > 0);
     if (evd_config_store(daemon->config) != EVD_CONFIG_STORE_EMBEDDED || spare_bytes == daemon->lent_bytes) return;

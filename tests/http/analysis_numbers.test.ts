@@ -113,7 +113,7 @@ test('plots and amendments show each number once', async (context) => {
   assert.deepEqual(await amendmentsOf(review), ['The analysis “1.2 Pain” was added.']);
 });
 
-test('the analyses of a file that repeats a number are numbered anew', async (context) => {
+test('the analyses of a file that repeats a number are renumbered', async (context) => {
   const { headings } = await imported(context, {}, FILE.replace('<COMPARISON NO="2">', '<COMPARISON NO="1">'));
   assert.deepEqual(await headings(), ['Analysis 1. Death', 'Analysis 2. Stroke']);
 });
