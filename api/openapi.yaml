@@ -29593,7 +29593,7 @@ paths:
             default: false
         - name: uncached
           in: query
-          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          description: Ignore findings that are cached. Without `complete`, the checks may then be partial.
           schema:
             type: boolean
             default: false
@@ -39050,7 +39050,8 @@ components:
         nameHasNumber:
           type: boolean
           description: The name begins with `number` and a space, as an import from RevMan or a release up to 0.9.0 stored it. The
-            manuscript prints that number once. Any other name is printed whole, as is one that was changed since.
+            manuscript prints that number once. It holds while a changed name still begins so. Any other name is printed
+            whole.
         importedExclusions:
           type: array
           maxItems: 1000
@@ -69055,7 +69056,7 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: Another number, as in CreateAnalysis. If omitted or null, the analysis keeps its own. With `nameHasNumber`,
-            changing or clearing it also removes the old one from the start of an unchanged name. Before the upgrade's
+            changing or clearing it also removes the old one from the start of the name. Before the upgrade's
             activation, both are `Refused`.
       additionalProperties: false
     UpdateGradeTableRequest:

@@ -23,6 +23,11 @@ story('an imported analysis is renamed, renumbered and copied, and never shows t
   await name.fill('');
   await name.pressSequentially('1.1 Death rate');
   assert.equal(await name.inputValue(), '1.1 Death rate');
+  await name.fill('1.1 mg');
+  await save();
+  await sees(list, /1\.1 1\.1 mg/);
+  await edit();
+  assert.equal(await name.inputValue(), '1.1 mg');
   await name.fill('2.5 Gy');
   await number.fill('2.1');
   await save();

@@ -1,4 +1,4 @@
-// An analysis's number is a member of the request, and its name is only text.
+// An analysis's number is a member of the request. Only an import puts it into the name too.
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { Schemas } from './support/caller.js';
@@ -80,11 +80,14 @@ test('analyses print their numbers in order, and their names whole', async (cont
   await verified(review);
 });
 
-test('a new name is kept whole, even if it begins like the number', async (context) => {
-  const { death, update, headings } = await imported(context);
-  await body(update(death, {}, '1.1 mg against placebo'));
+test('an imported name that is edited after its number shows that number once', async (context) => {
+  const { death, stroke, update, headings } = await imported(context);
+  await body(update(death, {}, '1.1 1.1 mg against placebo'));
+  await body(update(stroke, {}, '2.1 Any stroke'));
+  assert.deepEqual(await headings(), ['Analysis 1.1. 1.1 mg against placebo', 'Analysis 2.1. Any stroke']);
   await body(update(death, { number: '1.5' }));
-  assert.deepEqual(await headings(), ['Analysis 1.5. 1.1 mg against placebo', 'Analysis 2.1. Stroke']);
+  await body(update(stroke, { number: '2.2' }, '2.1 Fatal stroke'));
+  assert.deepEqual(await headings(), ['Analysis 1.5. 1.1 mg against placebo', 'Analysis 2.2. Fatal stroke']);
 });
 
 test('the changes since a version show each number once', async (context) => {

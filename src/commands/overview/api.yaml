@@ -28,6 +28,7 @@ operations:
     query:
       complete: Count whatever would be partial, and run the checks if they are due. This may be a long read.
       review: Add the member `review`.
+      uncached: Ignore findings that are cached. Without `complete`, the checks may then be partial.
     response: {complete: true, steps: [{kind: screening, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, stageName: Abstracts, state: yours, done: 100, total: 120, waiting: [{kind: votes, forYou: 12, forOthers: 5}, {kind: conflicts, forYou: 3, forOthers: 0}]}], todo: [{kind: votes, step: screening, count: 12, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a}, {kind: conflicts, step: screening, count: 3, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a}]}
   ReportMissingFiles:
     tag: Imports

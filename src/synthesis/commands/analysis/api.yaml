@@ -196,7 +196,7 @@ types:
       baseVersion: The version that you saw.
       definition: What it pools.
       sorting: Replaces the review's sorting in the same command.
-      number: "Another number, as in CreateAnalysis. If omitted or null, the analysis keeps its own. With `nameHasNumber`, changing or clearing it also removes the old one from the start of an unchanged name. Before the upgrade's activation, both are `Refused`."
+      number: "Another number, as in CreateAnalysis. If omitted or null, the analysis keeps its own. With `nameHasNumber`, changing or clearing it also removes the old one from the start of the name. Before the upgrade's activation, both are `Refused`."
       clear: Optional members of `definition` to remove, or `number`.
       resetsOmitted: Has no effect. It is read only so that a retry of an update from before 1.0 gets its receipt.
   delete_analysis_request:
@@ -407,7 +407,7 @@ types:
       ids: What its outcomes and subgroups refer to. Send them back. A name without one means what has that label now.
   analysis:
     description: A stored analysis.
-    members: {id: Its id., version: Rises with each update., definition: What it pools., actorId: Who stored this version., at: When it was stored., ownModel: "It keeps its model when the review's methods change, even if they now have the same.", assumedCorrelation: "Its `rowCorrelation` is still the one that the import assumed, so changing it is no amendment.", number: "Its number in the manuscript, such as 1.2, from RevMan or a request. Once an analysis has one, those without form a last group. If none has one, or an import repeated one, the manuscript counts from 1.", nameHasNumber: "The name begins with `number` and a space, as an import from RevMan or a release up to 0.9.0 stored it. The manuscript prints that number once. Any other name is printed whole, as is one that was changed since.", importedExclusions: "The studies among the `exclusions` that an import left out. The manuscript asks for a reason until theirs is changed."}
+    members: {id: Its id., version: Rises with each update., definition: What it pools., actorId: Who stored this version., at: When it was stored., ownModel: "It keeps its model when the review's methods change, even if they now have the same.", assumedCorrelation: "Its `rowCorrelation` is still the one that the import assumed, so changing it is no amendment.", number: "Its number in the manuscript, such as 1.2, from RevMan or a request. Once an analysis has one, those without form a last group. If none has one, or an import repeated one, the manuscript counts from 1.", nameHasNumber: "The name begins with `number` and a space, as an import from RevMan or a release up to 0.9.0 stored it. The manuscript prints that number once. It holds while a changed name still begins so. Any other name is printed whole.", importedExclusions: "The studies among the `exclusions` that an import left out. The manuscript asks for a reason until theirs is changed."}
   analysis_list:
     description: A project's analyses.
     members:

@@ -39,8 +39,8 @@ struct evd_numbered_name {
 /**
  * What to store for an analysis that is given this number and name. Borrows from the arguments.
  *
- * A changed name is only text, however it begins. An unchanged one keeps the number that an import put there, unless
- * the analysis gets another number or none. The old one is then removed: plots would go on printing it.
+ * A name is only text, unless an import put the analysis's number at its start and the new name still begins so. If the
+ * analysis then gets another number or none, the old one is removed from the name: plots would go on printing it.
  *
  * stored   NULL for a new analysis
  * number   empty for none

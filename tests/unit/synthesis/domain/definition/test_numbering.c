@@ -61,20 +61,20 @@ START_TEST(a_number_is_refused_if_it_is_malformed_or_taken) {
 END_TEST
 
 START_TEST(a_name_loses_only_the_old_number_that_an_import_put_there) {
-    struct evd_analysis_definition pain = {.name = EVD_TEXT("2.5 Pain")};
-    const struct evd_analysis imported = {.definition = &pain, .number = EVD_TEXT("2.5"), .name_has_number = true},
+    const struct evd_analysis imported = {.number = EVD_TEXT("2.5"), .name_has_number = true},
                               typed = {.number = EVD_TEXT("2.5")};
     const struct {
         const struct evd_analysis *stored;
         const char *number, *name, *stored_name;
         bool name_has_number;
     } cases[] = {
-        {NULL, "", "1.1 Pain", "1.1 Pain", false},        {NULL, "2.5", "2.5 Gy", "2.5 Gy", false},
-        {&typed, "2.5", "2.5 Gy", "2.5 Gy", false},       {&typed, "3.1", "2.5 Gy", "2.5 Gy", false},
-        {&imported, "2.5", "2.5 Pain", "2.5 Pain", true}, {&imported, "2.5", "Pain", "Pain", false},
-        {&imported, "2.5", "2.55 Gy", "2.55 Gy", false},  {&imported, "3.1", "2.5 Pain", "Pain", false},
-        {&imported, "3.1", "3.1 Gy", "3.1 Gy", false},    {&imported, "", "2.5 Pain", "Pain", false},
-        {&imported, "2.5", "2.5 Gy", "2.5 Gy", false},    {&imported, "3.1", "2.5 Gy", "2.5 Gy", false},
+        {NULL, "", "1.1 Pain", "1.1 Pain", false},         {NULL, "2.5", "2.5 Gy", "2.5 Gy", false},
+        {&typed, "2.5", "2.5 Gy", "2.5 Gy", false},        {&typed, "3.1", "2.5 Gy", "2.5 Gy", false},
+        {&imported, "2.5", "2.5 Pain", "2.5 Pain", true},  {&imported, "2.5", "Pain", "Pain", false},
+        {&imported, "2.5", "2.55 Gy", "2.55 Gy", false},   {&imported, "3.1", "2.5 Pain", "Pain", false},
+        {&imported, "3.1", "3.1 Gy", "3.1 Gy", false},     {&imported, "", "2.5 Pain", "Pain", false},
+        {&imported, "2.5", "2.5 Ache", "2.5 Ache", true},  {&imported, "3.1", "2.5 Ache", "Ache", false},
+        {&imported, "3.1", "2.5 2.5 Gy", "2.5 Gy", false},
     };
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
         const struct evd_numbered_name next =

@@ -22,7 +22,7 @@ import {
   type Definition,
 } from '../definition';
 import { NoData } from '../proposals/no-data';
-import { editedName } from '../numbering';
+import { editedName, sentName } from '../numbering';
 import { explainStale } from '../../../api/failure';
 import { ChangedNote } from './changed-note';
 import { ComparisonFields } from './comparison-fields';
@@ -116,7 +116,7 @@ export function Editor(props: Props) {
             { analysis: base.id },
             {
               baseVersion: base.version,
-              definition: sent,
+              definition: draft.isNameTyped ? { ...sent, name: sentName(name, base) } : sent,
               number: renumbers ? typed : undefined,
               clear: renumbers && !typed ? [...clear, 'number'] : clear,
             },
