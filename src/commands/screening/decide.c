@@ -385,7 +385,7 @@ static struct evd_outcome reopen_refuse(struct evd_call *call) {
     evd_uuid current = entry->outcome == NULL ? evd_uuid_nil() : entry->outcome->adjudication;
     if (!evd_uuid_equal(state->decision.previous, current))
         return evd_stale_id(call, "decision", state->decision.previous, current);
-    if (evd_screening_can_reopen(entry, state->at.rules->profile, evd_call_arena(call))) return evd_ok();
+    if (evd_screening_can_reopen(entry, state->at.rules->profile)) return evd_ok();
     return evd_refused(EVD_REASON_ADMISSION,
                        EVD_TEXT("Only a decision that settles conflicting votes can be undone, and no overrule. "
                                 "Record a new decision instead."));

@@ -27,18 +27,13 @@ size_t evd_submissions_select(struct evd_submission *submissions, size_t count, 
     return 0;
 }
 
-/* Zeroed on first use. */
-static void *counter(const struct evd_rating_table *table, evd_uuid key, size_t size_bytes) {
-    return evd_uuid_map_ensure(table->counters, key, size_bytes);
-}
-
 /* Returns whether they agree. */
 static bool add_pair(struct evd_rating_table *table, const struct evd_rating *first, const struct evd_rating *second) {
     struct evd_arena *arena = table->counters->arena;
     const struct evd_text parts[] = {evd_uuid_part(&table->id), evd_uuid_part(&first->rater),
                                      evd_uuid_part(&second->rater)};
     const evd_uuid id = evd_table_key(parts, EVD_COUNT_OF(parts)), row_id = evd_table_key_of_pair(id, first->category);
-    struct evd_rater_pair *pair = counter(table, id, sizeof *pair);
+    struct evd_rater_pair *pair = evd_uuid_map_ensure(table->counters, id, sizeof *pair);
     if (pair->items == 0) {
         *pair = (struct evd_rater_pair){.first = first->rater, .second = second->rater, .next = table->pairs};
         table->pairs = pair;
@@ -47,15 +42,17 @@ static bool add_pair(struct evd_rating_table *table, const struct evd_rating *fi
     struct margin {
         int64_t first, second;
     };
-    struct margin *row = counter(table, row_id, sizeof *row);
-    struct margin *column = counter(table, evd_table_key_of_pair(id, second->category), sizeof *column);
+    struct margin *row = evd_uuid_map_ensure(table->counters, row_id, sizeof *row);
+    struct margin *column =
+        evd_uuid_map_ensure(table->counters, evd_table_key_of_pair(id, second->category), sizeof *column);
     pair->items++;
     pair->agreed += row == column;
     row->first++;
     pair->margin_products += row->second + column->first;
     column->second++;
     if (first->name.size_bytes > 0 && second->name.size_bytes > 0) {
-        struct evd_rating_cell *cell = counter(table, evd_table_key_of_pair(row_id, second->category), sizeof *cell);
+        struct evd_rating_cell *cell =
+            evd_uuid_map_ensure(table->counters, evd_table_key_of_pair(row_id, second->category), sizeof *cell);
         if (cell->n++ == 0) {
             *cell = (struct evd_rating_cell){evd_text_copy(arena, first->name), evd_text_copy(arena, second->name), 1,
                                              pair->cells};
@@ -70,7 +67,8 @@ void evd_rating_table_add(struct evd_rating_table *table, const struct evd_ratin
     if (count < 2) return;
     size_t pairs = count * (count - 1) / 2, agreeing = 0;
     for (size_t i = 0; i < count; i++) {
-        int64_t *total = counter(table, evd_table_key_of_pair(table->id, ratings[i].category), sizeof *total);
+        int64_t *total =
+            evd_uuid_map_ensure(table->counters, evd_table_key_of_pair(table->id, ratings[i].category), sizeof *total);
         table->squared_totals += 2 * (*total)++ + 1;
         for (size_t other = 0; other < count; other++)
             if (evd_uuid_compare(ratings[i].rater, ratings[other].rater) < 0)

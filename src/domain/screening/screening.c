@@ -274,18 +274,18 @@ bool evd_screening_is_current(const struct evd_profile_summary *entry, const str
                                       !evd_screening_has_old_rules(entry, profile));
 }
 
-static int final_result(const struct evd_study *study, const struct evd_profile *profile, struct evd_arena *arena) {
+static enum evd_screening_result final_result(const struct evd_study *study, const struct evd_profile *profile) {
     if (profile == NULL) return EVD_SCREENING_PENDING;
-    return evd_screening_evaluate(evd_screening_find(study, profile->base.id), profile, arena)->final.value;
+    return evd_screening_final(evd_screening_find(study, profile->base.id), profile);
 }
 
-bool evd_screening_includes(const struct evd_study *study, const struct evd_profile *profile, struct evd_arena *arena) {
-    return final_result(study, profile, arena) == EVD_SCREENING_INCLUDED;
+bool evd_screening_includes(const struct evd_study *study, const struct evd_profile *profile) {
+    return final_result(study, profile) == EVD_SCREENING_INCLUDED;
 }
 
 bool evd_screening_excluded_by_others(const struct evd_study *study, const struct evd_profile *profile,
-                                      evd_uuid reviewer, struct evd_arena *arena) {
-    if (profile == NULL || final_result(study, profile, arena) != EVD_SCREENING_EXCLUDED) return false;
+                                      evd_uuid reviewer) {
+    if (final_result(study, profile) != EVD_SCREENING_EXCLUDED) return false;
     const struct evd_vote *own = evd_screening_vote(evd_screening_find(study, profile->base.id), reviewer);
     return own == NULL || own->verdict.value != EVD_VERDICT_EXCLUDE;
 }
@@ -306,12 +306,11 @@ static void drop_adjudication(struct evd_profile_summary *entry) {
     entry->adjudicated_inputs = (struct evd_uuids){0};
 }
 
-bool evd_screening_can_reopen(const struct evd_profile_summary *entry, const struct evd_profile *profile,
-                              struct evd_arena *arena) {
+bool evd_screening_can_reopen(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
     if (!is_adjudicated(entry, profile) || entry->adjudication->origin.value == EVD_ADJUDICATION_OVERRULE) return false;
     struct evd_profile_summary reopened = *entry;
     drop_adjudication(&reopened);
-    return evd_screening_evaluate(&reopened, profile, arena)->final.value == EVD_SCREENING_CONFLICT;
+    return evd_screening_final(&reopened, profile) == EVD_SCREENING_CONFLICT;
 }
 
 struct evd_name evd_adjudication_origin_of(const struct evd_profile_summary *entry,

@@ -18,7 +18,7 @@ static bool awaits_vote(const struct evd_membership *member, const struct evd_st
     const struct evd_profile_summary *entry = evd_screening_find(study, rules->settings->profile);
     if (evd_vote_counts(evd_screening_vote(entry, member->investigator), rules->profile)) return false;
     /* A study that has left the stage stays Pending, and would lock the form for good. */
-    return evd_screening_evaluate(entry, rules->profile, arena)->final.value == EVD_SCREENING_PENDING &&
+    return evd_screening_final(entry, rules->profile) == EVD_SCREENING_PENDING &&
            evd_study_stage_position(rules, study, arena) >= EVD_POSITION_NOT_RETRIEVED;
 }
 

@@ -54,7 +54,7 @@ bool evd_work_is_dormant(const struct evd_stage_rules *rules, const struct evd_s
     if (!evd_position_counts(evd_position_in_stage(rules->workflow, rules, &facts, arena))) return true;
     enum evd_position form = evd_position_in_stage_form(rules->workflow, rules, &facts, arena);
     if (rules->form != NULL && (form == EVD_POSITION_NOT_RETRIEVED || form == EVD_POSITION_LINKED)) return true;
-    return evd_screening_excluded_by_others(study, rules->profile, reviewer, arena);
+    return evd_screening_excluded_by_others(study, rules->profile, reviewer);
 }
 
 bool evd_session_is_dormant(const struct evd_workflow *workflow, evd_uuid form, const struct evd_study *study,
@@ -167,7 +167,7 @@ struct evd_outcome evd_admit(struct evd_slot slot, const struct evd_study *study
 bool evd_include_retrieves(const struct evd_stage_rules *rules, const struct evd_study *study,
                            struct evd_arena *arena) {
     if (study->retrieval.value == EVD_RETRIEVAL_SOUGHT)
-        return rules->required != NULL && evd_screening_includes(study, rules->profile, arena);
+        return rules->required != NULL && evd_screening_includes(study, rules->profile);
     return study->retrieval.value == EVD_RETRIEVAL_NOT_RETRIEVED &&
            evd_study_stage_position(rules, study, arena) == EVD_POSITION_NOT_RETRIEVED;
 }

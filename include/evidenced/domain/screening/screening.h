@@ -79,18 +79,17 @@ struct evd_text evd_screening_reason_label(const struct evd_profile_summary *ent
                                            const struct evd_profile_version *const *versions);
 
 /** Is the study's final result Included? False for a NULL profile. */
-bool evd_screening_includes(const struct evd_study *study, const struct evd_profile *profile, struct evd_arena *arena);
+bool evd_screening_includes(const struct evd_study *study, const struct evd_profile *profile);
 
 /** Is the study Excluded although this reviewer has not voted to exclude it? False for a NULL profile. */
 bool evd_screening_excluded_by_others(const struct evd_study *study, const struct evd_profile *profile,
-                                      evd_uuid reviewer, struct evd_arena *arena);
+                                      evd_uuid reviewer);
 
 /** For an entry with an outcome: is it a Conflict, or an adjudication that can be replaced without overruling? */
 bool evd_screening_is_adjudicable(const struct evd_profile_summary *entry);
 
 /** Does an adjudication apply that is no overrule, and without which the study would be a Conflict? */
-bool evd_screening_can_reopen(const struct evd_profile_summary *entry, const struct evd_profile *profile,
-                              struct evd_arena *arena);
+bool evd_screening_can_reopen(const struct evd_profile_summary *entry, const struct evd_profile *profile);
 
 /**
  * The origin of an adjudication of the entry's outcome: overrule if it gives a reason for that or upholds an overrule,
