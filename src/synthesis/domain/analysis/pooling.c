@@ -1,6 +1,5 @@
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 
-#include "evidenced/base/buffer.h"
 #include "evidenced/domain/studies/origin.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
@@ -8,10 +7,8 @@
 #include "evidenced/synthesis/domain/analysis/review_methods.h"
 #include "evidenced/synthesis/domain/conversion/unconverted.h"
 #include "evidenced/synthesis/domain/imported/doubts.h"
-#include "evidenced/synthesis/domain/manuscript/meta_text.h"
 #include "evidenced/synthesis/domain/versions/retracted_pooling.h"
-#include "evidenced/synthesis/domain/wording/lists.h"
-#include "synthesis/domain/analysis/rows.h"
+#include "synthesis/domain/analysis/pooling_run.h"
 #include "synthesis/domain/conversion/candidates.h"
 #include "synthesis/domain/conversion/donors.h"
 #include "synthesis/domain/conversion/offers.h"
@@ -21,25 +18,12 @@
 #include <assert.h>
 #include <math.h>
 
-struct run {
-    struct evd_analysis_rules rules;
-    const struct evd_form_data *form, *bias_form; /* the second may be NULL */
-    struct evd_uuid_map exclusions;               /* struct evd_study_exclusion */
-    struct evd_pooling *pooling;
-    struct evd_unused_result **unused_end;
-    /* What the studies gave. */
-    struct evd_analysis_rows rows;
-    bool has_final_scores, has_unknown_change;
-    bool has_aligned, has_opposed; /* rows that are shown in the analysis's direction, and in the other */
-    size_t rises, falls;           /* the changes that have one sign in both arms */
-};
-
-static bool is_ineligible(const struct run *run, const struct evd_study_data *study) {
+static bool is_ineligible(const struct evd_pooling_run *run, const struct evd_study_data *study) {
     return run->rules.restrictions.count > 0 && study->reason == EVD_NOT_OMITTED &&
            evd_placements_of(&run->rules, study).eligibility == EVD_INELIGIBLE;
 }
 
-static struct evd_candidates candidates_of(const struct run *run, const struct evd_study_data *study,
+static struct evd_candidates candidates_of(const struct evd_pooling_run *run, const struct evd_study_data *study,
                                            struct evd_risk risk) {
     const struct evd_study_exclusion *exclusion = evd_uuid_map_get(&run->exclusions, study->id);
     if (exclusion != NULL && !is_ineligible(run, study))
@@ -55,7 +39,7 @@ static struct evd_candidates candidates_of(const struct run *run, const struct e
 }
 
 /* For subgroups between studies. */
-static struct evd_subgroup subgroup_of(const struct run *run, const struct evd_study_data *study,
+static struct evd_subgroup subgroup_of(const struct evd_pooling_run *run, const struct evd_study_data *study,
                                        struct evd_risk risk) {
     const struct evd_analysis_rules *rules = &run->rules;
     if (rules->question != EVD_NO_QUESTION)
@@ -66,7 +50,7 @@ static struct evd_subgroup subgroup_of(const struct run *run, const struct evd_s
     return subgroup;
 }
 
-static void note_scores(struct run *run, struct evd_candidates selected) {
+static void note_scores(struct evd_pooling_run *run, struct evd_candidates selected) {
     for (size_t i = 0; i < selected.count; i++) {
         const struct evd_candidate *each = selected.items[i];
         run->has_final_scores |= !each->data.is_change || each->is_calculated_change;
@@ -78,7 +62,8 @@ static void note_scores(struct run *run, struct evd_candidates selected) {
     }
 }
 
-static void note_unstated(const struct run *run, const struct evd_study_part *part, struct evd_analysis_study *view) {
+static void note_unstated(const struct evd_pooling_run *run, const struct evd_study_part *part,
+                          struct evd_analysis_study *view) {
     if (run->rules.definition->subgroups_within.value != 0 ||
         !evd_text_equal(part->subgroup.term.name, EVD_TEXT("Not stated")))
         return;
@@ -87,7 +72,8 @@ static void note_unstated(const struct run *run, const struct evd_study_part *pa
 }
 
 /* A study that is entered without a subgroup, or under another name, would otherwise form one of its own unnoticed. */
-static void note_unlisted(const struct run *run, const struct evd_study_part *part, struct evd_analysis_study *view) {
+static void note_unlisted(const struct evd_pooling_run *run, const struct evd_study_part *part,
+                          struct evd_analysis_study *view) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     if (definition->subgroups_within.value != EVD_WITHIN_PARTICIPANTS || definition->subgroups.count == 0 ||
         part->subgroup.listed != EVD_NOT_LISTED)
@@ -97,7 +83,7 @@ static void note_unlisted(const struct run *run, const struct evd_study_part *pa
                             part->subgroup.term.name, run->rules.arena);
 }
 
-static void list_unused(struct run *run, evd_uuid study, struct evd_candidates selected) {
+static void list_unused(struct evd_pooling_run *run, evd_uuid study, struct evd_candidates selected) {
     for (size_t i = 0; i < selected.unused_count; i++) {
         const struct evd_candidate *each = selected.unused[i];
         struct evd_unused_result unused = {
@@ -117,8 +103,8 @@ static struct evd_obstacle critical_among(struct evd_candidates found, struct ev
     return critical;
 }
 
-static void note_critical(const struct run *run, struct evd_obstacle left_out, const struct evd_study_parts *parts,
-                          struct evd_analysis_study *view) {
+static void note_critical(const struct evd_pooling_run *run, struct evd_obstacle left_out,
+                          const struct evd_study_parts *parts, struct evd_analysis_study *view) {
     view->has_critical_risk = left_out.name_count > 0;
     if (view->has_critical_risk && parts->count > 0)
         evd_analysis_study_note(view,
@@ -131,7 +117,8 @@ static void note_critical(const struct run *run, struct evd_obstacle left_out, c
             view->has_critical_risk |= evd_candidate_is_critical(&run->rules, parts->items[at].selected.items[i]);
 }
 
-static struct evd_analysis_study add_study(struct run *run, const struct evd_study_data *study, struct evd_risk risk) {
+static struct evd_analysis_study add_study(struct evd_pooling_run *run, const struct evd_study_data *study,
+                                           struct evd_risk risk) {
     struct evd_pooling *pooling = run->pooling;
     struct evd_analysis_study view = {.id = study->id, .label = study->label};
     struct evd_arena_mark mark = evd_arena_mark(run->rules.arena);
@@ -169,7 +156,7 @@ static struct evd_analysis_study add_study(struct run *run, const struct evd_stu
 }
 
 /* Where it decides about the whole study: the worst risk of the results that it would give. */
-static struct evd_risk risk_of_study(const struct run *run, const struct evd_study_data *study) {
+static struct evd_risk risk_of_study(const struct evd_pooling_run *run, const struct evd_study_data *study) {
     const struct evd_analysis_rules *rules = &run->rules;
     if (!rules->definition->without_high_risk && !rules->definition->subgroups_by_bias) return (struct evd_risk){0};
     struct evd_risk risk = evd_risk_of(rules, run->bias_form, study->id, (struct evd_candidates){0});
@@ -185,7 +172,7 @@ static struct evd_risk risk_of_study(const struct run *run, const struct evd_stu
 }
 
 /* By risk of bias the rows come from low to high, with the unjudged last. */
-static void add_studies(struct run *run) {
+static void add_studies(struct evd_pooling_run *run) {
     bool is_by_bias = run->rules.definition->subgroups_by_bias;
     struct evd_risk *risks = EVD_NEW_ARRAY(run->rules.arena, struct evd_risk, run->form->study_count);
     size_t at = 0;
@@ -205,7 +192,7 @@ static void add_studies(struct run *run) {
 }
 
 /* Whether a change needs its direction depends on the other rows, so the studies may have to be added again. */
-static void find_rows(struct run *run) {
+static void find_rows(struct evd_pooling_run *run) {
     if (evd_analysis_converts(&run->rules, EVD_CONVERTS_FROM_OTHERS)) {
         add_studies(run); /* a first pass, which finds the studies that report their SDs */
         run->pooling->donors = run->rules.donors = evd_sd_donors_of(&run->rows);
@@ -221,7 +208,7 @@ static void find_rows(struct run *run) {
 }
 
 /* Pooling only the first rows would give a wrong result. */
-static void drop_rows(struct run *run) {
+static void drop_rows(struct evd_pooling_run *run) {
     struct evd_analysis_result *view = &run->pooling->view;
     run->pooling->excess_row_count = run->rows.count;
     run->pooling->overlap = EVD_OVERLAP_NONE;
@@ -233,17 +220,13 @@ static void drop_rows(struct run *run) {
                                     &run->rules);
 }
 
-static bool mixes_directions(const struct run *run) {
-    return run->has_aligned && run->has_opposed;
-}
-
 /* The direction that holds for every row as it is shown, or 0. */
-static int shown_direction(const struct run *run, int of_aligned) {
-    if (of_aligned == 0 || run->has_unknown_change || mixes_directions(run)) return 0;
+static int shown_direction(const struct evd_pooling_run *run, int of_aligned) {
+    if (of_aligned == 0 || run->has_unknown_change || evd_pooling_mixes_directions(run)) return 0;
     return run->has_opposed ? evd_direction_reversed(of_aligned) : of_aligned;
 }
 
-static void take_direction(const struct run *run) {
+static void take_direction(const struct evd_pooling_run *run) {
     const struct evd_analysis_rules *rules = &run->rules;
     struct evd_pooling *pooling = run->pooling;
     const int favoured = evd_analysis_favoured_side(rules);
@@ -257,7 +240,7 @@ static void take_direction(const struct run *run) {
     pooling->view.is_unconfirmed = pooling->view.lacks_direction || pooling->view.doubts.count > 0;
 }
 
-static void take_doubts(const struct run *run, const struct evd_analysis_plan *plan) {
+static void take_doubts(const struct evd_pooling_run *run, const struct evd_analysis_plan *plan) {
     const struct evd_analysis_rules *rules = &run->rules;
     struct evd_analysis_result *view = &run->pooling->view;
     for (size_t i = 0; i < plan->doubts.count; i++) {
@@ -272,7 +255,7 @@ static void take_doubts(const struct run *run, const struct evd_analysis_plan *p
     }
 }
 
-static void take_renamed_arms(const struct run *run, const struct evd_study_data *study) {
+static void take_renamed_arms(const struct evd_pooling_run *run, const struct evd_study_data *study) {
     for (const struct evd_study_arm *arm = study->arms; arm < study->arms + study->arm_count; arm++)
         for (size_t i = 1; i < arm->identity.count; i++) {
             if (evd_arm_side(&run->rules, study->id, arm) != EVD_SIDE_INTERVENTION) break;
@@ -295,7 +278,7 @@ static bool lacks_outcome_name(const struct evd_analysis_rules *rules, struct ev
            evd_text_equal(entry->first_label, EVD_TEXT(EVD_UNNAMED_OUTCOME));
 }
 
-static void take_rows(const struct run *run) {
+static void take_rows(const struct evd_pooling_run *run) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     const struct evd_analysis_rows *rows = &run->rows;
     struct evd_pooling *pooling = run->pooling;
@@ -321,15 +304,16 @@ static void take_rows(const struct run *run) {
 
 /* The settings of the statistics. */
 
-static enum evd_meta_totals totals_of(const struct run *run) {
+static enum evd_meta_totals totals_of(const struct evd_pooling_run *run) {
     int wanted = run->rules.definition->totals.value;
     if (wanted == EVD_TOTALS_NONE) return EVD_META_NO_TOTALS;
-    if (wanted != EVD_TOTALS_SUBTOTALS && run->pooling->overlap == EVD_OVERLAP_NONE && !mixes_directions(run))
+    if (wanted != EVD_TOTALS_SUBTOTALS && run->pooling->overlap == EVD_OVERLAP_NONE &&
+        !evd_pooling_mixes_directions(run))
         return EVD_META_ALL_TOTALS;
     return run->pooling->subgroup_by.size_bytes > 0 ? EVD_META_SUBTOTALS_ONLY : EVD_META_NO_TOTALS;
 }
 
-static const struct evd_meta_moderator *moderators_of(const struct run *run) {
+static const struct evd_meta_moderator *moderators_of(const struct evd_pooling_run *run) {
     struct evd_meta_moderator *moderators =
         EVD_NEW_ARRAY(run->rules.arena, struct evd_meta_moderator, run->rows.question_count);
     for (size_t i = 0; i < run->rows.question_count; i++) {
@@ -347,7 +331,7 @@ static const struct evd_meta_moderator *moderators_of(const struct run *run) {
     return moderators;
 }
 
-static struct evd_meta_settings settings_of(const struct run *run, const struct evd_analysis_plan *plan) {
+static struct evd_meta_settings settings_of(const struct evd_pooling_run *run, const struct evd_analysis_plan *plan) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     const struct evd_analysis_rows *rows = &run->rows;
     struct evd_meta_settings settings = {
@@ -364,7 +348,7 @@ static struct evd_meta_settings settings_of(const struct run *run, const struct 
         .requests_funnel = definition->small_study_tests,
         .asymmetry = evd_asymmetry_methods_of(definition, plan),
         .omits_subgroup_test = run->pooling->overlap != EVD_OVERLAP_NONE || rows->has_combined_total ||
-                               rows->has_other_unit || mixes_directions(run),
+                               rows->has_other_unit || evd_pooling_mixes_directions(run),
         .moderators = moderators_of(run),
         .moderator_count = rows->question_count};
     if (rows->has_combined_total && settings.totals == EVD_META_ALL_TOTALS) {
@@ -372,143 +356,6 @@ static struct evd_meta_settings settings_of(const struct run *run, const struct 
         settings.total_row_count = rows->total_count;
     }
     return settings;
-}
-
-/* Words. */
-
-static bool has_effect(const struct evd_meta_result *meta) {
-    for (size_t i = 0; i < meta->row_count; i++)
-        if (meta->row_results[i].effect.estimability == EVD_META_ESTIMABLE) return true;
-    return false;
-}
-
-/* Has no row any events? That is a finding of the review, not a problem that its authors could fix. */
-static bool has_no_events(const struct evd_meta_result *meta) {
-    for (size_t i = 0; i < meta->row_count; i++)
-        if (meta->row_results[i].effect.estimability != EVD_META_NO_EVENTS) return false;
-    return meta->row_count > 0;
-}
-
-struct warning {
-    const char *cause;
-    struct evd_text text; /* empty: there is none */
-};
-
-static const char *regression_cause(enum evd_meta_regression_status status) {
-    switch (status) {
-    case EVD_META_REGRESSION_FITTED: break;
-    case EVD_META_REGRESSION_NO_TOTAL: return "regressionWithoutTotal";
-    case EVD_META_REGRESSION_TOO_FEW_ROWS: return "regressionTooFewRows";
-    case EVD_META_REGRESSION_CONSTANT: return "constantModerator";
-    case EVD_META_REGRESSION_COLLINEAR: return "collinearModerator";
-    case EVD_META_REGRESSION_TOO_MANY_COEFFICIENTS: return "tooManyCoefficients";
-    case EVD_META_REGRESSION_NOT_CONVERGED: return "regressionNotConverged";
-    }
-    return NULL;
-}
-
-static struct warning warning_of(const struct run *run) {
-    const struct evd_analysis_definition *definition = run->rules.definition;
-    const struct evd_pooling *pooling = run->pooling;
-    const struct evd_meta_result *meta = &pooling->meta;
-    if (pooling->excess_row_count > 0)
-        return (struct warning){
-            "tooManyRows",
-            evd_text_print(run->rules.arena,
-                           "Nothing is pooled, because the studies give %zu rows and an analysis is limited to 5,000.",
-                           pooling->excess_row_count)};
-    if (run->rules.restrictions.are_stale && run->form->study_count > 0)
-        return (struct warning){
-            "staleRestriction",
-            EVD_TEXT("Nothing is pooled, because the analysis is restricted by a question or a choice that the form "
-                     "does not have for these results.")};
-    if (has_no_events(meta)) return (struct warning){0};
-    if (meta->overall.status == EVD_META_NOT_CONVERGED)
-        return (struct warning){"notConverged",
-                                run->rules.is_correlated
-                                    ? EVD_TEXT("The model did not converge. Try a lower correlation.")
-                                    : EVD_TEXT("The model did not converge. Choose DerSimonian-Laird instead.")};
-    if (meta->overall.status == EVD_META_NOT_ESTIMABLE || !has_effect(meta))
-        return (struct warning){"notEstimable", EVD_TEXT("No study gives an effect that can be pooled.")};
-    if (evd_meta_total_is_outside_rows(meta))
-        return (struct warning){
-            "totalOutsideRows",
-            EVD_TEXT("The total lies outside the range of its rows, because the correlation gives some of them "
-                     "negative weights. Do not rely on it. Try a lower correlation, or fewer rows of each study.")};
-    if (meta->is_model_replaced)
-        return (struct warning){
-            "modelReplaced",
-            EVD_TEXT("Mantel-Haenszel needs each arm's counts, and a study gives only an estimate. Inverse variance "
-                     "was used instead.")};
-    const bool lacks_question = definition->subgroup_question.size_bytes > 0 && run->rules.question == EVD_NO_QUESTION;
-    const bool lacks_moderator = definition->moderators.count > run->rows.question_count;
-    if (lacks_question && lacks_moderator)
-        return (struct warning){
-            "noQuestions",
-            EVD_TEXT("There are no subgroups and no meta-regression, because the form does not ask their questions "
-                     "as a choice or a number.")};
-    if (lacks_question)
-        return (struct warning){
-            "noSubgroupQuestion",
-            EVD_TEXT("There are no subgroups, because the form does not ask their question as a choice or a number.")};
-    if (evd_analysis_has_ranges(definition) && !run->rules.is_question_numeric)
-        return (struct warning){
-            "rangesUnused",
-            EVD_TEXT("The subgroups' ranges are not used, because their question does not ask for a number.")};
-    if (definition->totals.value == EVD_TOTALS_ALL && pooling->overlap == EVD_OVERLAP_CONTROL)
-        return (struct warning){
-            "sharedControl",
-            EVD_TEXT("There is no total, because subgroups share a control. Choose to divide or to combine it.")};
-    if (definition->totals.value == EVD_TOTALS_ALL && pooling->overlap != EVD_OVERLAP_NONE)
-        return (struct warning){
-            "subgroupsOverlap",
-            evd_analysis_words(&run->rules, "There is no total, because some {subjects} are in several subgroups.")};
-    if (definition->totals.value == EVD_TOTALS_ALL && mixes_directions(run))
-        return (struct warning){
-            "mixedDirections",
-            EVD_TEXT("There is no total, because lower is better for some outcomes and higher for others.")};
-    if (lacks_moderator)
-        return (struct warning){
-            "noModerator",
-            EVD_TEXT("There is no meta-regression, because the form does not ask one of its questions as a number "
-                     "or a choice about the study, the experiment or the arm.")};
-    const struct evd_text refusal = evd_pooling_regression_refusal(meta, run->rules.arena);
-    if (refusal.size_bytes > 0) return (struct warning){regression_cause(meta->regression->status), refusal};
-    if (meta->is_too_large_to_refit)
-        return (struct warning){
-            "notRefitted",
-            EVD_TEXT("The total is not repeated with other correlations, because its studies have so many rows. "
-                     "To try one, change the analysis's correlation.")};
-    return (struct warning){"similarTimes",
-                            evd_analysis_rows_similar_times(&run->rows, &run->pooling->view.warning_subjects)};
-}
-
-static struct evd_text subgroup_heading(const struct run *run) {
-    static const char *const within[EVD_END_OF_subgroup_kind] = {
-        [EVD_NONE_OF_subgroup_kind] = "",         [EVD_WITHIN_TIME] = "Time",
-        [EVD_WITHIN_ARM] = "Dose or arm",         [EVD_WITHIN_SCALE] = "Scale",
-        [EVD_WITHIN_PARTICIPANTS] = "{Subjects}", [EVD_WITHIN_OUTCOME] = "Outcome"};
-    if (run->rules.definition->subgroups_by_bias) return EVD_TEXT("Overall risk of bias");
-    const struct evd_text stated = run->rules.definition->subgroup_heading;
-    /* An import's placeholder may outlast its subgroups. */
-    const bool is_named = stated.size_bytes > 0 && !evd_text_equal(stated, EVD_TEXT(EVD_UNNAMED_GROUPING));
-    if (run->rules.question != EVD_NO_QUESTION)
-        return is_named ? stated : run->rules.moderators.items[run->rules.question].label;
-    if (run->rules.definition->subgroups_within.value == EVD_WITHIN_PARTICIPANTS && stated.size_bytes > 0)
-        return stated;
-    return evd_analysis_words(&run->rules, within[run->rules.definition->subgroups_within.value]);
-}
-
-static const char *grouping_noun_of(const struct evd_analysis_definition *definition) {
-    static const char *const within[EVD_END_OF_subgroup_kind] = {[EVD_WITHIN_TIME] = "time point",
-                                                                 [EVD_WITHIN_ARM] = "dose or arm",
-                                                                 [EVD_WITHIN_SCALE] = "scale",
-                                                                 [EVD_WITHIN_PARTICIPANTS] = "",
-                                                                 [EVD_WITHIN_OUTCOME] = "outcome"};
-    if (definition->subgroups_by_bias) return "overall risk of bias";
-    if (definition->subgroups_within.value == EVD_WITHIN_PARTICIPANTS && definition->subgroup_heading.size_bytes > 0)
-        return NULL;
-    return within[definition->subgroups_within.value];
 }
 
 bool evd_analysis_study_is_outside(const struct evd_analysis_study *study) {
@@ -521,43 +368,6 @@ static struct evd_text name_of(const struct evd_arm_sorting *sorting, struct evd
     return intervention == NULL ? ((struct evd_text){0}) : intervention->name;
 }
 
-/* The part of the participants to which every row is limited. */
-static struct evd_text shared_participants(const struct evd_pooling *pooling) {
-    for (size_t i = 0; i < pooling->view.rows.count; i++)
-        if (!evd_text_equal(pooling->details[i].participants, pooling->details[0].participants)) return EVD_TEXT("");
-    return pooling->view.rows.count == 0 ? EVD_TEXT("") : pooling->details[0].participants;
-}
-
-/* The title and the outcome's name already state the listed times and outcomes. */
-static bool is_limited_to_listed(const struct evd_pooling *pooling) {
-    const struct evd_analysis_definition *definition = pooling->view.analysis->definition;
-    const int within = definition->subgroups_within.value;
-    return definition->only_listed_subgroups && pooling->subgroup_order.count > 0 && within != EVD_WITHIN_TIME &&
-           within != EVD_WITHIN_OUTCOME && pooling->meta.settings.totals == EVD_META_ALL_TOTALS;
-}
-
-/* "Rats or Mice". An answer such as "Yes" says nothing without its question. */
-static struct evd_text listed_subgroups_of(const struct evd_pooling *pooling, struct evd_arena *arena) {
-    const struct evd_texts names = pooling->subgroup_order;
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 64);
-    if (pooling->view.analysis->definition->subgroups_within.value == 0)
-        evd_buffer_print(&out, EVD_TEXT_FMT ": ", EVD_TEXT_ARG(pooling->subgroup_by));
-    for (size_t i = 0; i < names.count; i++)
-        evd_buffer_print(&out, "%s" EVD_TEXT_FMT, evd_list_separator_or(i, names.count), EVD_TEXT_ARG(names.items[i]));
-    return evd_buffer_text(&out);
-}
-
-static struct evd_text only_subgroup_of(const struct evd_pooling *pooling, struct evd_arena *arena) {
-    const struct evd_analysis_definition *definition = pooling->view.analysis->definition;
-    const struct evd_meta_result *result = &pooling->meta;
-    const struct evd_text listed = is_limited_to_listed(pooling) ? listed_subgroups_of(pooling, arena) : EVD_TEXT("");
-    if (definition->subgroups_within.value != EVD_WITHIN_PARTICIPANTS)
-        return evd_names_join(shared_participants(pooling), "; ", listed, arena);
-    if (result->subgroup_count != 1) return listed;
-    return result->subgroups[0].is_unstated ? EVD_TEXT("") : result->subgroups[0].name;
-}
-
 enum extent { ONLY_TOTALS, WITH_CHECKS, WITH_LEAVE_ONE_OUT };
 
 static struct evd_pooling *pool(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
@@ -568,14 +378,13 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     struct evd_pooling *pooling = EVD_NEW(arena, struct evd_pooling);
     assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS);
     if (form == NULL) form = &no_studies;
-    struct run run = {.rules = evd_analysis_rules_of(definition, plan, form, data, arena),
-                      .form = form,
-                      .bias_form = evd_review_data_form(data, definition->bias_form),
-                      .exclusions = evd_exclusions_by_study(analysis, data->moved, arena),
-                      .pooling = pooling};
+    struct evd_pooling_run run = {.rules = evd_analysis_rules_of(definition, plan, form, data, arena),
+                                  .form = form,
+                                  .bias_form = evd_review_data_form(data, definition->bias_form),
+                                  .exclusions = evd_exclusions_by_study(analysis, data->moved, arena),
+                                  .pooling = pooling};
     pooling->scope = data->scope;
-    pooling->subgroup_by = subgroup_heading(&run);
-    pooling->grouping_noun = grouping_noun_of(definition);
+    evd_pooling_name_grouping(&run);
     pooling->has_imported_study = run.rules.has_imported_study;
     pooling->restricted_to = evd_restrictions_words(&run.rules.restrictions, arena);
     pooling->view = (struct evd_analysis_result){
@@ -597,10 +406,7 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     settings.memo = data->memo;
     pooling->meta = evd_meta_analyse(settings, run.rows.items, run.rows.count, arena);
     evd_meta_add_unconverted(&pooling->meta, settings, arena);
-    pooling->only_subgroup = only_subgroup_of(pooling, arena);
-    const struct warning warning = warning_of(&run);
-    pooling->view.warning = warning.text;
-    pooling->view.warning_cause = warning.cause;
+    evd_pooling_describe_result(&run);
     evd_pooling_add_retractions(pooling, plan, data, arena);
     return pooling;
 }
