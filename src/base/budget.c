@@ -64,7 +64,8 @@ size_t evd_budget_work_bytes(const struct evd_budget *budget) {
 }
 
 size_t evd_budget_spare_bytes(const struct evd_budget *budget, bool is_lent) {
-    return budget->held_bytes <= budget->limit_bytes / 8 * (is_lent ? 6 : 5) ? budget->limit_bytes / 20 : 0;
+    if (budget->held_bytes > budget->limit_bytes / 8 * (is_lent ? 6 : 5)) return 0;
+    return budget->limit_bytes / (budget->cache.held_bytes >= budget->limit_bytes / 16 ? 8 : 20);
 }
 
 bool evd_budget_is_ample(const struct evd_budget_account *account) {

@@ -95,9 +95,9 @@ static void on_probe(uv_timer_t *timer) {
 static void lend_spare_memory(struct evd_daemon *daemon) {
     const size_t spare_bytes = evd_budget_spare_bytes(&daemon->budget, daemon->lent_bytes > 0);
     if (evd_config_store(daemon->config) != EVD_CONFIG_STORE_EMBEDDED || spare_bytes == daemon->lent_bytes) return;
-    daemon->lent_bytes = spare_bytes;
     evd_embedded_lend_memory(daemon->store, spare_bytes);
-    if (spare_bytes == 0) (void)malloc_trim(0); /* the heaps would keep the freed blocks */
+    if (spare_bytes < daemon->lent_bytes) (void)malloc_trim(0); /* the heaps would keep the freed blocks */
+    daemon->lent_bytes = spare_bytes;
 }
 
 static void on_reap(uv_timer_t *timer) {

@@ -116,10 +116,13 @@ START_TEST(a_child_arena_uses_the_account_and_the_escape_of_its_owner) {
 END_TEST
 
 START_TEST(only_urgent_work_reaches_the_spare_memory) {
-    struct evd_budget budget = {.limit_bytes = 1000 * EVD_MIB, .held_bytes = 750 * EVD_MIB};
+    struct evd_budget budget = {
+        .limit_bytes = 1000 * EVD_MIB, .held_bytes = 750 * EVD_MIB, .cache.held_bytes = 62 * EVD_MIB};
+    ck_assert_uint_eq(evd_budget_spare_bytes(&budget, true), 50 * EVD_MIB);
+    budget.cache.held_bytes = 63 * EVD_MIB;
     struct evd_budget_account small = {.budget = &budget, .is_never_large = true};
     const size_t spare_bytes = evd_budget_spare_bytes(&budget, true);
-    ck_assert_uint_eq(spare_bytes, 50 * EVD_MIB);
+    ck_assert_uint_eq(spare_bytes, 125 * EVD_MIB);
     while (evd_budget_take(&small, EVD_MIB))
         ck_assert_uint_eq(evd_budget_spare_bytes(&budget, true), 0);
     ck_assert_uint_le(budget.held_bytes + spare_bytes, budget.limit_bytes);
