@@ -5,18 +5,18 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { Daemon } from '../http/support/daemon.js';
+import { prepareFullTextVote } from '../load/reports/after_change.js';
 import { awaitIdle, cpuMs } from '../load/reports/costs.js';
 import { loadFullReview, type FullReview } from '../load/reports/full_review.js';
-import { addRecords, screen } from '../load/reports/review.js';
 import { launch, newProfile } from './browser.js';
 import { visitsOf, type Visit } from './page_addresses.js';
 import { longestChain, pageLoader, type PageLoad } from './page_load.js';
 import { pdf } from './pdf_pages.js';
 
 const BASELINE = 'studies';
+/** Every ratio depends on the baseline, so it gets more samples. */
+const PAGES_PER_BASELINE = 15;
 const TARGET = 3;
-/** The generator uses no record number from here on. */
-const FIRST_RECORD = 1_000_000;
 const [directory = '', scale = '', roundsText = '', only = ''] = process.argv.slice(2);
 const rounds = Number(roundsText);
 
@@ -34,22 +34,6 @@ async function attachRealPaper({ admin, path, ids }: FullReview): Promise<void> 
   }
   await send('POST', `studies/${ids.study}/files?name=text.pdf`, pdf('text'));
   await send('DELETE', `files/${ids.file}`);
-}
-
-/**
- * Returns a function that reverses a vote on a full text. A vote on an abstract would train the ranking up to a second
- * later, at the cost of whichever page is open then.
- */
-async function prepareVote(review: FullReview): Promise<() => Promise<void>> {
-  const [study] = await addRecords(review, FIRST_RECORD, FIRST_RECORD + 1);
-  await screen(review, review.stages.abstracts, study!, { decision: 'include' });
-  const path = `${review.path}/stages/${review.stages.fullTexts}/studies/${study}/decision`;
-  const votes = [{ decision: 'include' }, { decision: 'exclude', reason: 'design' }];
-  let baseDecision: string | undefined;
-  return async () => {
-    const request = { ...votes.reverse()[0], profileVersion: 1, baseDecision };
-    baseDecision = (await review.reviewers[0].post<{ decisionId: string }>(path, request)).decisionId;
-  };
 }
 
 function rowOf(route: string, samples: Sample[], baselineMs: number) {
@@ -84,7 +68,7 @@ const browser = await launch();
 try {
   const review = await loadFullReview(daemon, Number(scale));
   await attachRealPaper(review);
-  const vote = await prepareVote(review);
+  const vote = await prepareFullTextVote(review);
   const visits = (await visitsOf(review)).filter(isWanted);
   const devtools = await browser.newBrowserCDPSession();
   const browserMs = async () =>
@@ -99,10 +83,14 @@ try {
   const samples = new Map(visits.map(({ route }) => [route, [] as Sample[]]));
   const errors = new Set<string>();
   await awaitIdle(daemon, 2000);
-  // Rounds of all pages, so that a busy moment of the machine does not fall on all samples of one. The first round may
-  // find a cache empty, which the median ignores.
+  for (const visit of visits) await open(visit); // fills the caches
+  const baseline = visits.find(({ route }) => route === BASELINE)!;
+  const order = visits
+    .filter((visit) => visit !== baseline)
+    .flatMap((visit, at) => (at % PAGES_PER_BASELINE === 0 ? [baseline, visit] : [visit]));
+  // Rounds of all pages, so that a busy moment of the machine does not fall on all samples of one.
   for (let round = 0; round < rounds; round++)
-    for (const visit of visits) {
+    for (const visit of order) {
       await vote();
       await awaitIdle(daemon, 40);
       const [daemonBefore, browserBefore] = [cpuMs(daemon), await browserMs()];

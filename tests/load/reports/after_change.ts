@@ -1,7 +1,10 @@
 // The small changes after which a working team reads its reports.
 import assert from 'node:assert/strict';
 import type { Client } from './client.js';
-import { addRecords, sessionPath, type Review } from './review.js';
+import { addRecords, screen, sessionPath, type Review } from './review.js';
+
+/** The generator uses no record number from here on. */
+const FIRST_RECORD = 1_000_000;
 
 type Session = { versionId: string; answers: { question: string; path: object[]; revision: string; value: unknown }[] };
 
@@ -17,6 +20,22 @@ export async function prepareVotes(
   const stage = `${review.path}/stages/${review.stages.abstracts}`;
   return () =>
     review.reviewers[0].post(`${stage}/studies/${studies.pop()}/decision`, { profileVersion: 1, decision: 'include' });
+}
+
+/**
+ * Returns a function that reverses a vote on a full text. A vote on an abstract would train the ranking up to a second
+ * later, and slow down whatever is measured then.
+ */
+export async function prepareFullTextVote(review: Review): Promise<() => Promise<void>> {
+  const [study] = await addRecords(review, FIRST_RECORD, FIRST_RECORD + 1);
+  await screen(review, review.stages.abstracts, study!, { decision: 'include' });
+  const path = `${review.path}/stages/${review.stages.fullTexts}/studies/${study}/decision`;
+  const votes = [{ decision: 'include' }, { decision: 'exclude', reason: 'design' }];
+  let baseDecision: string | undefined;
+  return async () => {
+    const request = { ...votes.reverse()[0], profileVersion: 1, baseDecision };
+    baseDecision = (await review.reviewers[0].post<{ decisionId: string }>(path, request)).decisionId;
+  };
 }
 
 /** Returns a function that corrects one number of a pooled study: both reviewers change it, and it is approved. */
