@@ -18,7 +18,7 @@
  *      cached under a digest of its inputs, so the next report need not read an unchanged study's answers.
  *   4. Disputed answers are marked after the cache, because which disputes a person may see depends on blinding.
  *   5. evd_analysis_pool selects each study's rows so that no participant is counted twice, and pools them
- *      (src/synthesis/domain/analysis/). evd_analysis_result_of then draws the plot and writes its methods text.
+ *      (src/synthesis/domain/pooling/). evd_analysis_result_of then draws the plot and writes its methods text.
  *
  * Only gold gives numbers. A reviewer's later work can mark a row as disputed, but never changes a total. That rule
  * and its example are in docs/dev/architecture.md, "Final answers".

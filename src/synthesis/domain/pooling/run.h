@@ -1,6 +1,6 @@
 /* The state of pooling one analysis. */
-#ifndef SYNTHESIS_DOMAIN_ANALYSIS_POOLING_RUN_H
-#define SYNTHESIS_DOMAIN_ANALYSIS_POOLING_RUN_H
+#ifndef SYNTHESIS_DOMAIN_POOLING_RUN_H
+#define SYNTHESIS_DOMAIN_POOLING_RUN_H
 
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "synthesis/domain/analysis/rows.h"

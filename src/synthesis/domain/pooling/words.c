@@ -5,7 +5,7 @@
 #include "evidenced/synthesis/domain/imported/doubts.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
-#include "synthesis/domain/analysis/pooling_run.h"
+#include "synthesis/domain/pooling/run.h"
 
 static bool has_effect(const struct evd_meta_result *meta) {
     for (size_t i = 0; i < meta->row_count; i++)

@@ -8,10 +8,10 @@
 #include "evidenced/synthesis/domain/conversion/unconverted.h"
 #include "evidenced/synthesis/domain/imported/doubts.h"
 #include "evidenced/synthesis/domain/versions/retracted_pooling.h"
-#include "synthesis/domain/analysis/pooling_run.h"
 #include "synthesis/domain/conversion/candidates.h"
 #include "synthesis/domain/conversion/donors.h"
 #include "synthesis/domain/conversion/offers.h"
+#include "synthesis/domain/pooling/run.h"
 #include "synthesis/domain/selection/placement.h"
 #include "synthesis/domain/selection/unclear_names.h"
 
