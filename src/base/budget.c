@@ -63,9 +63,10 @@ size_t evd_budget_work_bytes(const struct evd_budget *budget) {
     return less(budget->held_bytes, budget->cache.held_bytes);
 }
 
-size_t evd_budget_spare_bytes(const struct evd_budget *budget, bool is_lent) {
-    if (budget->held_bytes > budget->limit_bytes / 8 * (is_lent ? 6 : 5)) return 0;
-    return budget->limit_bytes / (budget->cache.held_bytes >= budget->limit_bytes / 16 ? 8 : 20);
+size_t evd_budget_spare_bytes(const struct evd_budget *budget, size_t lent_bytes) {
+    const size_t eighth = budget->limit_bytes / 8;
+    if (budget->held_bytes > eighth * (lent_bytes > 0 ? 6 : 5)) return 0;
+    return budget->cache.held_bytes >= eighth / (lent_bytes == eighth ? 4 : 2) ? eighth : budget->limit_bytes / 20;
 }
 
 bool evd_budget_is_ample(const struct evd_budget_account *account) {

@@ -93,7 +93,7 @@ static void on_probe(uv_timer_t *timer) {
 
 /* With only its own block cache, the store decompresses most records of a large review again for each report. */
 static void lend_spare_memory(struct evd_daemon *daemon) {
-    const size_t spare_bytes = evd_budget_spare_bytes(&daemon->budget, daemon->lent_bytes > 0);
+    const size_t spare_bytes = evd_budget_spare_bytes(&daemon->budget, daemon->lent_bytes);
     if (evd_config_store(daemon->config) != EVD_CONFIG_STORE_EMBEDDED || spare_bytes == daemon->lent_bytes) return;
     evd_embedded_lend_memory(daemon->store, spare_bytes);
     if (spare_bytes < daemon->lent_bytes) (void)malloc_trim(0); /* the heaps would keep the freed blocks */

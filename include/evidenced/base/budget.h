@@ -69,13 +69,16 @@ struct evd_budget_account {
 size_t evd_budget_work_bytes(const struct evd_budget *budget);
 
 /**
- * What a cache outside the budget may use until it asks again, while at most 3/4 are held. Only urgent work can then
- * reach that memory. A cache that has given it back waits for 5/8, so that it does not flap.
+ * What a cache outside the budget may use until it asks again, while at most 3/4 are held. Only urgent work can reach
+ * that memory meanwhile.
  *
  * It is 1/20 of the budget, because a single pass, such as an import or a dump, fills any cache and gains nothing.
- * It is 1/8 while the budget's own cache holds 1/16, which shows that people keep reading large reviews.
+ * It is 1/8 once the budget's own cache holds 1/16: somebody has then read a large review's reports in the last hour.
+ *
+ * lent_bytes   the previous result. Against flapping, 1/8 lasts until that cache holds less than 1/32, and 0 until at
+ *              most 5/8 are held.
  */
-size_t evd_budget_spare_bytes(const struct evd_budget *budget, bool is_lent);
+size_t evd_budget_spare_bytes(const struct evd_budget *budget, size_t lent_bytes);
 
 /* In these functions, `account` may be NULL for memory outside any budget. */
 

@@ -117,23 +117,36 @@ END_TEST
 
 START_TEST(only_urgent_work_reaches_the_spare_memory) {
     struct evd_budget budget = {
-        .limit_bytes = 1000 * EVD_MIB, .held_bytes = 750 * EVD_MIB, .cache.held_bytes = 62 * EVD_MIB};
-    ck_assert_uint_eq(evd_budget_spare_bytes(&budget, true), 50 * EVD_MIB);
-    budget.cache.held_bytes = 63 * EVD_MIB;
+        .limit_bytes = 1000 * EVD_MIB, .held_bytes = 750 * EVD_MIB, .cache.held_bytes = 500 * EVD_MIB};
     struct evd_budget_account small = {.budget = &budget, .is_never_large = true};
-    const size_t spare_bytes = evd_budget_spare_bytes(&budget, true);
+    const size_t spare_bytes = evd_budget_spare_bytes(&budget, EVD_MIB);
     ck_assert_uint_eq(spare_bytes, 125 * EVD_MIB);
     while (evd_budget_take(&small, EVD_MIB))
-        ck_assert_uint_eq(evd_budget_spare_bytes(&budget, true), 0);
+        ck_assert_uint_eq(evd_budget_spare_bytes(&budget, spare_bytes), 0);
     ck_assert_uint_le(budget.held_bytes + spare_bytes, budget.limit_bytes);
     evd_budget_release(&small, small.held_bytes);
-    ck_assert_uint_eq(evd_budget_spare_bytes(&budget, false), 0);
+    ck_assert_uint_eq(evd_budget_spare_bytes(&budget, 0), 0);
     budget.held_bytes = 625 * EVD_MIB;
-    ck_assert_uint_eq(evd_budget_spare_bytes(&budget, false), spare_bytes);
+    ck_assert_uint_eq(evd_budget_spare_bytes(&budget, 0), spare_bytes);
+}
+END_TEST
+
+START_TEST(the_spare_memory_follows_the_cache_without_flapping) {
+    static const struct {
+        size_t cached_mib, spare_mib;
+    } steps[] = {{0, 50}, {62, 50}, {63, 125}, {62, 125}, {32, 125}, {31, 50}, {62, 50}};
+    struct evd_budget budget = {.limit_bytes = 1000 * EVD_MIB};
+    size_t lent_bytes = 0;
+    for (size_t i = 0; i < EVD_COUNT_OF(steps); i++) {
+        budget.held_bytes = budget.cache.held_bytes = steps[i].cached_mib * EVD_MIB;
+        lent_bytes = evd_budget_spare_bytes(&budget, lent_bytes);
+        ck_assert_msg(lent_bytes == steps[i].spare_mib * EVD_MIB, "step %zu", i);
+    }
 }
 END_TEST
 
 EVD_TEST_MAIN("base: budget", only_urgent_work_reaches_the_spare_memory,
+              the_spare_memory_follows_the_cache_without_flapping,
               a_person_who_holds_a_quarter_leaves_large_work_to_others,
               a_person_who_holds_an_eighth_in_small_amounts_gets_only_urgent_work, each_kind_of_work_has_its_ceiling,
               large_work_stays_admitted_until_it_holds_nothing, a_full_budget_leaves_enough_to_refuse_a_request,
