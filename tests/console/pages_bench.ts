@@ -70,6 +70,7 @@ try {
   await attachRealPaper(review);
   const vote = await prepareFullTextVote(review);
   const visits = (await visitsOf(review)).filter(isWanted);
+  assert.ok(visits.length > 1, `no page but the list of studies begins with ${only}`);
   const devtools = await browser.newBrowserCDPSession();
   const browserMs = async () =>
     (await devtools.send('SystemInfo.getProcessInfo')).processInfo.reduce(
@@ -77,11 +78,14 @@ try {
       0,
     );
   const load = await pageLoader(await newProfile(browser));
-  const open = ({ path, person }: Visit) =>
-    load(`${daemon.api}/app/#/projects/${review.project}/${path}?token=${person.token}`);
+  const errors = new Set<string>();
+  async function open({ route, path, person }: Visit): Promise<PageLoad> {
+    const loaded = await load(`${daemon.api}/app/#/projects/${review.project}/${path}?token=${person.token}`);
+    for (const error of loaded.errors) errors.add(`${route}: ${error}`);
+    return loaded;
+  }
 
   const samples = new Map(visits.map(({ route }) => [route, [] as Sample[]]));
-  const errors = new Set<string>();
   await awaitIdle(daemon, 2000);
   for (const visit of visits) await open(visit); // fills the caches
   const baseline = visits.find(({ route }) => route === BASELINE)!;
@@ -97,7 +101,6 @@ try {
       const loaded = await open(visit);
       const costs = { daemonCpuMs: cpuMs(daemon) - daemonBefore, browserCpuMs: (await browserMs()) - browserBefore };
       samples.get(visit.route)!.push({ ...loaded, ...costs });
-      for (const error of loaded.errors) errors.add(`${visit.route}: ${error}`);
     }
 
   const baselineMs = median(samples.get(BASELINE)!.map(({ completeMs }) => completeMs));

@@ -40,7 +40,11 @@ async function addComparison(review: FullReview): Promise<string> {
 }
 
 export const commands: Record<string, (review: FullReview) => Work | Promise<Work>> = {
-  nextStudy: ({ reviewers, path, stages }) => posting(reviewers[1], `${path}/stages/${stages.abstracts}/next`, {}),
+  nextStudy: async (review) => {
+    const { reviewers, path, stages } = review;
+    await reviewers[0].post(`${abstractPath(review, await addRecord(review))}/decision`, INCLUDE); // retrains the ranking
+    return posting(reviewers[1], `${path}/stages/${stages.abstracts}/next`, {});
+  },
   decide: async (review) =>
     posting(review.reviewers[0], `${abstractPath(review, await addRecord(review))}/decision`, INCLUDE),
   adjudicate: async (review) => {
@@ -69,22 +73,6 @@ export const commands: Record<string, (review: FullReview) => Work | Promise<Wor
     ({ admin, path, ids }) =>
     () =>
       admin.upload(`${path}/studies/${ids.study}/files?name=more.pdf`, `%PDF-1.7\n${randomUUID().repeat(30_000)}`),
-  putDraft: async (review) => {
-    const path = `${sessionPath(review, await addStudyToExtract(review))}/draft`;
-    const content = { answers: answersOf(1), withdrawn: [] };
-    const draft = { ...basesOf(review), holder: randomUUID(), writeSeq: 1, content };
-    return () => review.reviewers[0].send('PUT', path, { 'If-None-Match': '*' }, draft);
-  },
-  save: extracting('save'),
-  complete: extracting('complete'),
-  startTask: async (review) => posting(review.admin, `${await addComparison(review)}/task/start`, {}),
-  completeReconciliation: async (review) => {
-    const path = await addComparison(review);
-    await review.admin.post(`${path}/task/start`, {});
-    const { task, inputEtag, draftEtag } = await review.admin.read<Schemas['ComparisonView']>(`${path}/task`);
-    const bases = { generation: task.generation, inputEtag, draftEtag, baseGold: null, baseVersion: null };
-    return posting(review.admin, `${path}/task/complete`, { ...bases, resolution: { answers: [] } });
-  },
   setProtocol: async ({ admin, path }) => {
     const { version, statements } = await admin.read<Schemas['Protocol']>(`${path}/protocol`);
     const next = { ...statements, funding: `Grant ${nextNumber++}` };
@@ -111,4 +99,21 @@ export const commands: Record<string, (review: FullReview) => Work | Promise<Wor
     return posting(admin, `${path}/checks/accept`, { findingId: id, reason: 'Intended' });
   },
   saveVersion: ({ admin, path }) => posting(admin, `${path}/versions`, { name: `Version ${nextNumber++}` }),
+  // These add included studies, and would make the reports above larger at the usual size.
+  putDraft: async (review) => {
+    const path = `${sessionPath(review, await addStudyToExtract(review))}/draft`;
+    const content = { answers: answersOf(1), withdrawn: [] };
+    const draft = { ...basesOf(review), holder: randomUUID(), writeSeq: 1, content };
+    return () => review.reviewers[0].send('PUT', path, { 'If-None-Match': '*' }, draft);
+  },
+  save: extracting('save'),
+  complete: extracting('complete'),
+  startTask: async (review) => posting(review.admin, `${await addComparison(review)}/task/start`, {}),
+  completeReconciliation: async (review) => {
+    const path = await addComparison(review);
+    await review.admin.post(`${path}/task/start`, {});
+    const { task, inputEtag, draftEtag } = await review.admin.read<Schemas['ComparisonView']>(`${path}/task`);
+    const bases = { generation: task.generation, inputEtag, draftEtag, baseGold: null, baseVersion: null };
+    return posting(review.admin, `${path}/task/complete`, { ...bases, resolution: { answers: [] } });
+  },
 };
