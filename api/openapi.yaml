@@ -69030,7 +69030,8 @@ components:
           description: The version that you saw.
         definition:
           $ref: "#/components/schemas/AnalysisDefinitionInput"
-          description: What it pools.
+          description: What it pools. With `nameHasNumber`, a `name` that begins with the old or the new number and a space holds
+            that number. So for the title "1.1 mg" of analysis 1.1, send "1.1 1.1 mg".
         sorting:
           $ref: "#/components/schemas/ArmSortingInputOrNull"
           description: Replaces the review's sorting in the same command.

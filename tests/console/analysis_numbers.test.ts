@@ -10,7 +10,7 @@ story('an imported analysis is renamed, renumbered and copied, and never shows t
   const rows = { 'Aas 1957': [10, 20] as [number, number] };
   const plots = ['Death', 'Stroke'].map((name) => ({ drug: 'Aspirin', name, rows }));
   const { review, get } = await importFile(daemon, revManFile(plots));
-  const [{ id }] = (await get('/analyses')).items;
+  const [{ id }, { id: strokeId }] = (await get('/analyses')).items;
   const page = await open(review.admin, `/projects/${review.project}/analyses/${id}/edit`);
   const name = page.getByRole('textbox', { name: 'Title', exact: true });
   const number = page.getByLabel('Number in the paper');
@@ -42,6 +42,10 @@ story('an imported analysis is renamed, renumbered and copied, and never shows t
   const protocol = await open(review.admin, `/projects/${review.project}/protocol`);
   await protocol.getByRole('link', { name: '10.1 2.5 Gy', exact: true }).waitFor();
   await protocol.getByRole('link', { name: '2.1 Stroke', exact: true }).waitFor();
+
+  const stroke = await open(review.admin, `/projects/${review.project}/analyses/${strokeId}`);
+  await stroke.getByLabel('Role in the paper').selectOption({ label: 'Subgroup analysis' });
+  await stroke.getByLabel('Belongs to').selectOption({ label: '10.1 2.5 Gy' });
 
   await edit();
   await number.fill('');

@@ -194,7 +194,7 @@ types:
     description: The next version of an analysis.
     members:
       baseVersion: The version that you saw.
-      definition: What it pools.
+      definition: "What it pools. With `nameHasNumber`, a `name` that begins with the old or the new number and a space holds that number. So for the title \"1.1 mg\" of analysis 1.1, send \"1.1 1.1 mg\"."
       sorting: Replaces the review's sorting in the same command.
       number: "Another number, as in CreateAnalysis. If omitted or null, the analysis keeps its own. With `nameHasNumber`, changing or clearing it also removes the old one from the start of the name. Before the upgrade's activation, both are `Refused`."
       clear: Optional members of `definition` to remove, or `number`.

@@ -75,9 +75,8 @@ struct evd_text evd_title_without_number(struct evd_text title, struct evd_text 
 
 struct evd_numbered_name evd_numbered_name_of(const struct evd_analysis *stored, struct evd_text number,
                                               struct evd_text name) {
-    if (stored == NULL || !stored->name_has_number || !begins_with_number(name, stored->number))
-        return (struct evd_numbered_name){.number = number, .name = name};
-    if (evd_text_equal(number, stored->number))
+    if (stored == NULL || !stored->name_has_number) return (struct evd_numbered_name){.number = number, .name = name};
+    if (begins_with_number(name, number))
         return (struct evd_numbered_name){.number = number, .name = name, .name_has_number = true};
     return (struct evd_numbered_name){.number = number, .name = evd_title_without_number(name, stored->number)};
 }

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { useGet, useRead } from '../../api/query';
 import { citation } from '../../components/study/study';
-import { withNumber } from '../../rules/analysis-number';
+import { numberedName } from '../../rules/analysis-number';
 import { titleOf } from '../../rules/format';
 import type { MenuEntry } from '../menu-model';
 import { matching, namedFirst, OTHER_NAMES, studyNameOf, type Target } from './targets';
@@ -56,9 +56,7 @@ export function useTargets(entries: MenuEntry[], typed: string) {
     })),
   );
   const results = [
-    ...(analyses.value?.items ?? []).map(
-      (each) => [link('analyses', each.id), withNumber(each, each.definition.name)] as const,
-    ),
+    ...(analyses.value?.items ?? []).map((each) => [link('analyses', each.id), numberedName(each)] as const),
     ...(syntheses.value?.items ?? []).map(({ id, definition }) => [link('syntheses', id), definition.name] as const),
   ].flatMap(([href, name]): Target[] => (name ? [{ href, icon: 'results', name, detail: 'Analysis' }] : []));
   return {

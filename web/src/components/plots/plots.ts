@@ -1,5 +1,6 @@
 // The plots that a step would move, so that it can say so first.
 import type { ProjectApi } from '../../api/project-api';
+import { numberedName } from '../../rules/analysis-number';
 import { count } from '../../rules/format';
 
 /** One study, or all that were extracted with a form. */
@@ -17,11 +18,11 @@ export async function hasFinalAnswers(api: ProjectApi, study: string): Promise<b
 export async function plotsOf(api: ProjectApi, subject: Subject): Promise<Plot[]> {
   if ('study' in subject && !(await hasFinalAnswers(api, subject.study))) return [];
   const plots: Plot[] = [];
-  for (const { id, definition } of (await api.get('/analyses', {})).items) {
-    if ('form' in subject && definition.formId !== subject.form) continue;
-    const { rows } = await api.get('/analyses/{analysis}/result', { analysis: id });
+  for (const analysis of (await api.get('/analyses', {})).items) {
+    if ('form' in subject && analysis.definition.formId !== subject.form) continue;
+    const { rows } = await api.get('/analyses/{analysis}/result', { analysis: analysis.id });
     const studies = rows.map(({ studyId }) => studyId).filter((each) => 'form' in subject || each === subject.study);
-    if (studies.length > 0) plots.push({ name: definition.name, studies });
+    if (studies.length > 0) plots.push({ name: numberedName(analysis), studies });
   }
   return plots;
 }

@@ -1,6 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useGet } from '../../api/query';
 import { moderatorsOf } from '../../rules/analysis';
+import { numberedName } from '../../rules/analysis-number';
 import { keptText } from '../../rules/restrictions';
 
 type Definition = Schemas['AnalysisDefinition'];
@@ -17,7 +18,7 @@ export function useRestrictionText(analyses: { definition: Definition }[] = []) 
     });
     return kept.join('; ') || 'Restricted';
   }
-  const nameOf = (definition: Definition): string =>
-    definition.restrictions?.[0] ? `${definition.name} (${keptOf(definition)})` : definition.name;
+  const nameOf = (analysis: Schemas['Analysis']): string =>
+    numberedName(analysis) + (analysis.definition.restrictions?.[0] ? ` (${keptOf(analysis.definition)})` : '');
   return { keptOf, nameOf };
 }

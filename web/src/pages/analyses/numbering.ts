@@ -9,9 +9,9 @@ export const withoutNumber = ({ number, nameHasNumber }: Analysis, title: string
 export const editedName = (name: string, base?: Analysis) =>
   name === base?.definition.name ? withoutNumber(base, name) : name;
 
-/** What to send for a typed name. If it begins like an imported number, the daemon would take that for the number. */
-export const sentName = (typed: string, base: Analysis) =>
-  withoutNumber(base, typed) === typed ? typed : `${base.number} ${typed}`;
+/** What to send for a typed name. After an imported number, the daemon takes none of it for a number. */
+export const sentName = (typed: string, { number, nameHasNumber }: Analysis) =>
+  nameHasNumber && typed.trim() ? `${number} ${typed.trim()}` : typed;
 
 /** 1.2 comes before 1.10. Analyses without a number come last, in their given order. */
 export const inNumberOrder = (analyses: Analysis[]) =>

@@ -88,7 +88,7 @@ export function RowDialog({ table: latest, rowId, preset, onSaved, onClose }: Pr
               label="Analysis"
               none="None: describe the result in words"
               options={[
-                ...analyses.map(({ id, definition }): [string, string] => [id, nameOf(definition)]),
+                ...analyses.map((each): [string, string] => [each.id, nameOf(each)]),
                 ...outside.map(({ id, definition }): [string, string] => [id, definition.name]),
               ]}
               value={row.analysisId ?? row.outsideResultId ?? undefined}

@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import type { FormOutcomes } from '../../components/outcome-list/form-outcomes';
 import { measureOf, measureWithId, modelOf, type ModelChoice } from '../../rules/analysis';
-import { withNumber } from '../../rules/analysis-number';
 import type { Scope } from '../../rules/outcome-meaning';
 import { useRestrictionText } from '../../components/plots/use-restriction-text';
 import { Passage } from './passage';
@@ -60,12 +59,10 @@ export function PlannedAnalyses({ plan: { items, sorting, methods }, plannedIds,
         </tr>
       </thead>
       <tbody>
-        {listed.map(({ id, definition, ...numbering }) => (
+        {listed.map(({ id, definition }, at) => (
           <tr key={id}>
             <td>
-              <a href={archived ? link('analyses', id) : link('analyses', id, 'edit')}>
-                {withNumber(numbering, nameOf(definition))}
-              </a>
+              <a href={archived ? link('analyses', id) : link('analyses', id, 'edit')}>{nameOf(listed[at]!)}</a>
             </td>
             <td>{comparisonOf(definition)}</td>
             <td>{definition.outcomes.join(', ')}</td>

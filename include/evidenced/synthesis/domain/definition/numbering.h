@@ -39,8 +39,8 @@ struct evd_numbered_name {
 /**
  * What to store for an analysis that is given this number and name. Borrows from the arguments.
  *
- * A name is only text, unless an import put the analysis's number at its start and the new name still begins so. If the
- * analysis then gets another number or none, the old one is removed from the name: plots would go on printing it.
+ * A name is only text, unless an import put the analysis's number at its start. It then goes on holding the number
+ * for as long as it begins with it. A former number is removed from its start: plots would go on printing it.
  *
  * stored   NULL for a new analysis
  * number   empty for none

@@ -72,7 +72,7 @@ START_TEST(a_name_loses_only_the_old_number_that_an_import_put_there) {
         {&typed, "2.5", "2.5 Gy", "2.5 Gy", false},        {&typed, "3.1", "2.5 Gy", "2.5 Gy", false},
         {&imported, "2.5", "2.5 Pain", "2.5 Pain", true},  {&imported, "2.5", "Pain", "Pain", false},
         {&imported, "2.5", "2.55 Gy", "2.55 Gy", false},   {&imported, "3.1", "2.5 Pain", "Pain", false},
-        {&imported, "3.1", "3.1 Gy", "3.1 Gy", false},     {&imported, "", "2.5 Pain", "Pain", false},
+        {&imported, "3.1", "3.1 Ache", "3.1 Ache", true},  {&imported, "", "2.5 Pain", "Pain", false},
         {&imported, "2.5", "2.5 Ache", "2.5 Ache", true},  {&imported, "3.1", "2.5 Ache", "Ache", false},
         {&imported, "3.1", "2.5 2.5 Gy", "2.5 Gy", false},
     };

@@ -84,14 +84,14 @@ export function Editor(props: Props) {
   const draft = unsent ?? firstDraft(props, stored);
   if (!draft)
     return source ? <Note tone="warn">This analysis no longer exists.</Note> : <NoData forms={survey.forms} />;
-  const { base, input, number = base?.number ?? '' } = draft;
+  const { base, input, isNameTyped, number = base?.number ?? '' } = draft;
   const definition = applicable(input);
-  const name = draft.isNameTyped ? definition.name : editedName(definition.name, base);
+  const name = isNameTyped ? definition.name : editedName(definition.name, base);
   const suggested = !source && survey.arms.some((arm) => arm.new) ? survey.sorting : undefined;
   const onChange = (change: Partial<Definition>) =>
     setUnsent({
       ...draft,
-      isNameTyped: draft.isNameTyped || 'name' in change,
+      isNameTyped: isNameTyped || 'name' in change,
       input: withIds(changed(input, source ? change : withProposedModel(input, change), list), survey.forms),
     });
   const fields = { definition, survey, onChange };
@@ -116,7 +116,7 @@ export function Editor(props: Props) {
             { analysis: base.id },
             {
               baseVersion: base.version,
-              definition: draft.isNameTyped ? { ...sent, name: sentName(name, base) } : sent,
+              definition: isNameTyped ? { ...sent, name: sentName(name, base) } : sent,
               number: renumbers ? typed : undefined,
               clear: renumbers && !typed ? [...clear, 'number'] : clear,
             },

@@ -7,6 +7,7 @@ import { useNavigate } from '../../../ui/hooks';
 import { Loaded } from '../../../ui/layout';
 import { Dropdown } from '../../../ui/dropdown';
 import { Icon } from '../../../ui/icon';
+import { numberedName } from '../../../rules/analysis-number';
 import type { Conclusion } from '../../../rules/conclusions';
 import type { Sorting } from '../sorting/sorting';
 import type { Analysis } from '../definition';
@@ -84,7 +85,7 @@ export function ResultView({ analysis, sorting, conclusions, checks, children }:
             >
               <a href={link('analyses', `new?copy=${id}`)}>Copy</a>
               <Button
-                confirm={`Delete “${definition.name}”? ${isSummarised ? LOSES_ROW : ''}The extracted data stay.`}
+                confirm={`Delete “${numberedName(analysis)}”? ${isSummarised ? LOSES_ROW : ''}The extracted data stay.`}
                 onClick={remove}
               >
                 Delete

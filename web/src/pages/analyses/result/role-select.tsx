@@ -1,5 +1,6 @@
 import { useProject } from '../../../api/context';
 import { useRead } from '../../../api/query';
+import { numberedName } from '../../../rules/analysis-number';
 import { useAction } from '../../../ui/hooks';
 import { ErrorNote } from '../../../ui/layout';
 import { Select } from '../../../ui/select';
@@ -31,7 +32,7 @@ export function RoleSelect({ result }: { result: Result }) {
           hint="The paper does not repeat that analysis’s total, tests or funnel plot here."
           none="The main analysis of this outcome"
           value={definition.mainAnalysisId}
-          options={others.value.map((each) => [each.id, each.definition.name])}
+          options={others.value.map((each) => [each.id, numberedName(each)])}
           onChange={(mainAnalysisId) => run(() => update({ mainAnalysisId }))}
         />
       )}

@@ -13,7 +13,7 @@ export function ScriptEditor(props: EditorProps) {
   const published = usePublishedForms();
   function editor(forms: PublishedForm[]) {
     const exportable: Exportable = {
-      analyses: analyses.map(({ id, definition }) => [id, nameOf(definition)]),
+      analyses: analyses.map((each) => [each.id, nameOf(each)]),
       forms: forms.map(({ id, name }) => [id, name]),
     };
     if (!props.stored && exportsOf(exportable).length === 0)
