@@ -87,6 +87,7 @@ story(
     assert.ok(await page.getByRole('button', { name: 'Create project' }).isDisabled());
     await click(page, 'Confirm');
     await click(page, 'Create project');
+    await page.waitForURL(/analyses/); // the preview's plot has the same words
     await sees(page, 'Favours Exercise');
   },
 );
@@ -95,6 +96,7 @@ story('a doubt that changes no number is confirmed later', async () => {
   const { page } = await startPage();
   await attach(page, 'opposed.rm5', OPPOSED);
   await click(page, 'Create project');
+  await page.waitForURL(/analyses/); // the preview's plot has the same words
   await sees(page, 'Nobody has confirmed how the imported file was read.');
   assert.equal(await page.getByText('Favours Drug').count(), 0);
   await audit(page, 'start-unconfirmed');
