@@ -14,11 +14,16 @@ test('the reference is searchable, works offline and cannot reach the console', 
     origins = new Set<string>(),
     menu = page.locator('nav').first();
   const item = (name: string) => menu.locator('[data-action=navigate]', { has: page.getByText(name, { exact: true }) });
+  // The menu fades from one colour to the next, and has too little contrast on the way.
+  async function auditAtRest(name: string) {
+    await menu.evaluate((nav) => Promise.allSettled(nav.getAnimations({ subtree: true }).map((each) => each.finished)));
+    await audit(page, name);
+  }
   page.on('request', (request) => origins.add(new URL(request.url()).origin));
 
   await page.goto(`${daemon.api}/app/reference.html`);
   await page.getByRole('heading', { name: 'The core' }).waitFor();
-  await audit(page, 'reference');
+  await auditAtRest('reference');
   await page.getByRole('link', { name: 'save', exact: true }).click();
   const example = JSON.parse(await page.getByLabel('Example request').inputValue());
   assert.deepEqual(example.answers, [{ question: 'randomised', value: true, baseRevision: null }]);
@@ -29,11 +34,11 @@ test('the reference is searchable, works offline and cannot reach the console', 
     .or(page.getByRole('tab', { name: 'schema' }))
     .first()
     .click();
-  await audit(page, 'reference-save');
+  await auditAtRest('reference-save');
 
   await item('Outcomes').click();
   await page.getByRole('heading', { name: 'StaleBase' }).waitFor();
-  await audit(page, 'reference-outcomes');
+  await auditAtRest('reference-outcomes');
   await menu.locator('input').fill('reopenStage');
   await page.keyboard.press('Enter');
   await item('Save answers').waitFor({ state: 'hidden' });
