@@ -25,6 +25,8 @@ enum {
     BACKGROUND_JOBS = 2,
     WRITE_BUFFERS = 3,
     BLOOM_BITS = 10,
+    RECORDS_BLOCK_BYTES = 16 << 10,
+    RECORDS_PER_RESTART = 4,
     BUFFER_BYTES_PER_BUCKET = 512,
     BURST_BYTES = 256 << 10,
     FORMAT_TEXT_BYTES = 24,
@@ -66,6 +68,16 @@ static rocksdb_block_based_table_options_t *table_new(rocksdb_cache_t *cache) {
     return table;
 }
 
+/* An export reads records by random ids, and mostly waits for memory while it finds them. Blocks of four times the
+ * default size keep the index and the cache's own table small. More restart points keep the search in a block short. */
+static rocksdb_block_based_table_options_t *records_table_new(rocksdb_cache_t *cache) {
+    rocksdb_block_based_table_options_t *table = table_new(cache);
+    rocksdb_block_based_options_set_filter_policy(table, rocksdb_filterpolicy_create_bloom_full(BLOOM_BITS));
+    rocksdb_block_based_options_set_block_size(table, RECORDS_BLOCK_BYTES);
+    rocksdb_block_based_options_set_block_restart_interval(table, RECORDS_PER_RESTART);
+    return table;
+}
+
 /* A sync of the log waits for whatever the disk is doing, so flushes and compactions write in short bursts, each after
  * the one before has reached the disk. No rate limiter: that of RocksDB 7.8 can leave a compaction waiting for ever. */
 static void limit_background_writes(rocksdb_options_t *options) {
@@ -103,9 +115,7 @@ void evd_database_options_init(struct evd_database_options *options, uint64_t wr
     start_background_threads();
     options->cache = rocksdb_cache_create_lru(block_cache_bytes);
     options->table = table_new(options->cache);
-    options->records_table = table_new(options->cache);
-    rocksdb_block_based_options_set_filter_policy(options->records_table,
-                                                  rocksdb_filterpolicy_create_bloom_full(BLOOM_BITS));
+    options->records_table = records_table_new(options->cache);
     options->all = options_new(index_buffer_bytes, options->table);
     limit_background_writes(options->all);
     rocksdb_options_set_db_write_buffer_size(options->all, write_buffer_bytes); /* one budget for all families */
