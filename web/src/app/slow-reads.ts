@@ -9,6 +9,7 @@ import { draftKey, readDraft } from '../components/manuscript/use-draft';
 import { completionOf, QUICK_OVERVIEW, readQuickOverview } from '../components/overview/use-overview';
 import { startViewerFor } from '../components/viewer/load';
 import { readableFilesKey, readReadableFiles } from '../components/viewer/use-readable-files';
+import { reviewing } from './bundles/lazy';
 
 function early<T>(api: ProjectApi, key: unknown[], response: Promise<T>): Promise<T> {
   readEarly(api.project, key, response);
@@ -47,8 +48,11 @@ async function startAnalysis(api: ProjectApi, id: string): Promise<void> {
 const startSynthesis = (api: ProjectApi, synthesis: string) =>
   startRatings(api, getEarly(api, '/syntheses/{synthesis}/result', { synthesis }));
 
-const startPaper = (api: ProjectApi, study: string) =>
-  early(api, readableFilesKey(study, true), readReadableFiles(api, study, true)).then(startViewerFor);
+/** The page's own script starts first, because the larger ones of the viewer would keep it waiting. */
+function startPaper(api: ProjectApi, study: string): Promise<unknown> {
+  const files = early(api, readableFilesKey(study, true), readReadableFiles(api, study, true));
+  return Promise.all([reviewing.preload(), files.then(startViewerFor)]);
+}
 
 /** A pattern's group is the id that its start needs. */
 const STARTS: [RegExp, (api: ProjectApi, id: string) => Promise<unknown>][] = [

@@ -10,7 +10,7 @@ function pagesOf<Bundle>(bundleName: PageBundle, load: () => Promise<Bundle>) {
     if (!bundle) await cachePages(bundleName);
     return (bundle ??= await load());
   }
-  return <Name extends keyof Bundle>(name: Name) =>
+  const page = <Name extends keyof Bundle>(name: Name) =>
     function LazyPage(props: object) {
       const loading = useLoad(read);
       if (bundle) return createElement(bundle[name] as ComponentType, props);
@@ -23,6 +23,7 @@ function pagesOf<Bundle>(bundleName: PageBundle, load: () => Promise<Bundle>) {
         <Loaded from={loading}>{() => null}</Loaded>
       );
     } as Bundle[Name];
+  return Object.assign(page, { preload: read });
 }
 
 export const reviewing = pagesOf('reviewing', () => import('./reviewing'));
