@@ -57,3 +57,18 @@ story('an imported analysis is renamed, renumbered and copied, and never shows t
   await click(page, 'More › Copy');
   assert.deepEqual([await name.inputValue(), await number.inputValue()], ['Stroke (copy)', '']);
 });
+
+story('another outcome leaves the title of an imported analysis as it is', async () => {
+  const rows = { 'Aas 1957': [10, 20] as [number, number] };
+  const plots = ['Death', 'Stroke'].map((name) => ({ drug: 'Aspirin', name, rows }));
+  const { review, get } = await importFile(daemon, revManFile(plots));
+  const [{ id }] = (await get('/analyses')).items;
+  const page = await open(review.admin, `/projects/${review.project}/analyses/${id}/edit`);
+  await page.getByRole('checkbox', { name: /^Stroke/ }).check();
+  await page.getByRole('checkbox', { name: /^Death/ }).uncheck();
+  assert.equal(await page.getByRole('textbox', { name: 'Title', exact: true }).inputValue(), 'Death');
+  await click(page, 'Save and show the plot');
+  await page.locator('.analysis h2').first().waitFor();
+  const { name, outcomes } = (await get('/analyses')).items[0].definition;
+  assert.deepEqual([name, outcomes], ['1.1 Death', ['Stroke']]);
+});

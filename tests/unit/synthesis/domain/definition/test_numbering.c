@@ -74,7 +74,7 @@ START_TEST(a_name_loses_only_the_old_number_that_an_import_put_there) {
         {&imported, "2.5", "2.55 Gy", "2.55 Gy", false},   {&imported, "3.1", "2.5 Pain", "Pain", false},
         {&imported, "3.1", "3.1 Ache", "3.1 Ache", true},  {&imported, "", "2.5 Pain", "Pain", false},
         {&imported, "2.5", "2.5 Ache", "2.5 Ache", true},  {&imported, "3.1", "2.5 Ache", "Ache", false},
-        {&imported, "3.1", "2.5 2.5 Gy", "2.5 Gy", false},
+        {&imported, "3.1", "2.5 2.5 Gy", "2.5 Gy", false}, {&imported, "2.5", "2.5 2.5 Gy", "2.5 2.5 Gy", true},
     };
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
         const struct evd_numbered_name next =

@@ -88,12 +88,11 @@ export function Editor(props: Props) {
   const definition = applicable(input);
   const name = isNameTyped ? definition.name : editedName(definition.name, base);
   const suggested = !source && survey.arms.some((arm) => arm.new) ? survey.sorting : undefined;
-  const onChange = (change: Partial<Definition>) =>
-    setUnsent({
-      ...draft,
-      isNameTyped: isNameTyped || 'name' in change,
-      input: withIds(changed(input, source ? change : withProposedModel(input, change), list), survey.forms),
-    });
+  const draftWith = (change: Partial<Definition>): Draft => ({
+    ...draft,
+    input: withIds(changed(input, source ? change : withProposedModel(input, change), list), survey.forms),
+  });
+  const onChange = (change: Partial<Definition>) => setUnsent(draftWith(change));
   const fields = { definition, survey, onChange };
 
   function leave(to?: { id: string }) {
@@ -145,7 +144,7 @@ export function Editor(props: Props) {
             name={name}
             number={number}
             error={action.error}
-            onName={(name) => onChange({ name })}
+            onName={(name) => setUnsent({ ...draftWith({ name }), isNameTyped: true })}
             onNumber={(next) => setUnsent({ ...draft, number: next })}
           />
           <ComparisonFields {...fields} sorting={suggested ?? list.sorting} />
