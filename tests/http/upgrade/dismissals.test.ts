@@ -61,7 +61,13 @@ testUpgrade(
     const released = daemon.released!;
     const { made, finding } = await withUnusableMedian(daemon);
     await upgrade(daemon);
+    async function problems(): Promise<number> {
+      const { steps }: Schemas['Overview'] = await made.get('overview?complete=true');
+      return steps.find(({ kind }) => kind === 'checks')!.waiting[0]?.forYou ?? 0;
+    }
+    const before = await problems();
     await made.post('checks/accept', { findingId: (await finding()).id, reason: 'As printed' });
+    assert.equal(await problems(), before - 1);
 
     await replace(daemon, released);
     assert.equal((await finding()).accepted?.reason, 'As printed');

@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/reports/reader/open_findings.h"
 
+#include "evidenced/migrations/readers/workflow/dismissals.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/result_cache.h"
 #include "synthesis/reports/reader/checks.h"
@@ -30,7 +31,8 @@ struct evd_open_findings evd_open_findings_keep(struct evd_call *call, const str
     for (size_t kind = 0; kind < EVD_CHECKLIST_KINDS; kind++)
         for (size_t i = 0; i < checklist->counts[kind]; i++, at++) {
             const struct evd_checklist_finding *finding = checklist->findings[kind][i];
-            assert(at < checks.findings.count && evd_uuid_equal(checks.findings.items[at].key, finding->ids.key));
+            assert(at < checks.findings.count &&
+                   evd_uuid_equal(checks.findings.items[at].key, evd_finding_ids_at_level(call, finding->ids).key));
             if (checks.findings.items[at].accepted != NULL) continue;
             items[count++] = (struct evd_open_finding){
                 .kind = (enum evd_checklist_kind)kind, .form = finding->form, .waits_for = finding->waits_for};
