@@ -298,21 +298,3 @@ story('an outdated count of problems is corrected without a visit to the checks'
   await page.clock.fastForward(15_000);
   await recounted.waitFor();
 });
-
-story('the count of problems stays while a new stage is not counted yet', async () => {
-  const { page, add } = await analysedReview();
-  const menu = page.getByRole('navigation');
-  const results = menu.getByRole('link', { name: /^Results \d+$/ });
-  await add({ Lund: { n: 1 } });
-  await page.reload();
-  const before = await results.innerText();
-  await page.route(/overview\?review=true$/, async (route) => {
-    const overview = await (await route.fetch()).json();
-    const steps = overview.steps.map((step: { kind: string }) => ({ ...step, partial: step.kind === 'comparison' }));
-    const todo = [{ ...overview.todo[0], kind: 'pairs', count: 7, stageId: undefined }];
-    await route.fulfill({ json: { ...overview, complete: false, steps, todo } });
-  });
-  await visit(page, 'Protocol');
-  await menu.getByRole('link', { name: 'Studies 7' }).waitFor({ timeout: 10_000 });
-  assert.deepEqual(await results.allInnerTexts(), [before]);
-});

@@ -345,14 +345,16 @@ static void add_stages(struct builder *builder) {
 
 static void add_results(struct builder *builder) {
     const struct evd_overview_facts *facts = builder->facts;
-    bool is_rest_settled = facts->has_studies, has_gold = false;
+    bool is_rest_settled = facts->has_studies, has_gold = false, may_have_gold = false;
     for (size_t i = 0; i < builder->view.steps.count; i++) {
         const struct evd_overview_step *step = &builder->view.steps.items[i];
         is_rest_settled &= is_settled(step);
         has_gold |= step->kind.value == EVD_OVERVIEW_COMPARISON && step->done > 0;
+        may_have_gold |= step->kind.value == EVD_OVERVIEW_COMPARISON && step->is_partial;
     }
     struct evd_overview_step *checks = add_step(builder, EVD_OVERVIEW_CHECKS);
-    checks->is_partial = !facts->findings.is_known && (is_rest_settled || has_gold || facts->analyses > 0);
+    checks->is_partial =
+        !facts->findings.is_known && (is_rest_settled || has_gold || may_have_gold || facts->analyses > 0);
     add_role_work(builder, checks, EVD_WAITING_FINDINGS, (int64_t)facts->findings.count, EVD_CAN_EXPORT);
     enum evd_overview_state when_idle = is_rest_settled ? EVD_OVERVIEW_DONE : EVD_OVERVIEW_LATER;
     finish(builder, checks, when_idle);

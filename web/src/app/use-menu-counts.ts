@@ -8,8 +8,6 @@ import { useOpenDifferences } from './use-open-differences';
 
 /** The checks read the whole project, so a run of changes shares one recount. */
 const RECOUNT_MS = 15_000;
-/** Until a new stage's comparisons are counted, the overview cannot tell that there are answers to check. */
-const STEPS_OF_CHECKS = ['checks', 'comparison'];
 
 /** Runs the checks soon, while a visible badge shows their outdated count. After a failure it tries again. */
 function useRecount(isOutdated: boolean): void {
@@ -37,7 +35,7 @@ export function useMenuCounts(place: string | undefined): Counts {
   const counts = countsByPlace(overview.value?.todo ?? []);
   // Any answer makes the checks due. Their count stays until they have run again.
   const problems = useRef<number | undefined>(undefined);
-  const areChecksDue = overview.value?.steps.some(({ kind, partial }) => partial && STEPS_OF_CHECKS.includes(kind));
+  const areChecksDue = overview.value?.steps.some(({ kind, partial }) => kind === 'checks' && partial);
   if (!areChecksDue) problems.current = counts['checks'];
   useRecount(Boolean(reads && areChecksDue && problems.current));
   // An open query or change request usually has an unread notice too, so the two are not added.

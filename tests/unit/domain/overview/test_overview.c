@@ -9,7 +9,7 @@ static const struct row {
     /* Initials of the states of import, duplicates, full texts, extraction, comparison, checks and analyses. */
     const char *states;
     bool is_unchecked, is_uncounted, is_open, is_completed, is_archived, is_importing, has_more_pairs, has_finding;
-    bool is_as_imported, is_colleague_unlinked;
+    bool is_as_imported, is_colleague_unlinked, has_no_analysis;
     size_t team_size; /* 0: not known */
     enum evd_checklist_kind finding;
 } rows[] = {
@@ -17,6 +17,7 @@ static const struct row {
     {.states = "ooodddd", .is_as_imported = true},
     {.states = "dddduuu", .is_unchecked = true},
     {.states = "dduuull", .is_uncounted = true},
+    {.states = "dduuuul", .is_uncounted = true, .is_unchecked = true, .has_no_analysis = true},
     {.states = "dudddll", .has_more_pairs = true},
     {.states = "ollllll", .is_importing = true},
     {.states = "dddolll", .is_open = true},
@@ -63,7 +64,7 @@ static struct evd_overview overview_of(const struct row *row, struct evd_arena *
         .is_as_imported = row->is_as_imported,
         .running_imports = row->is_importing,
         .has_more_pairs = row->has_more_pairs,
-        .analyses = 1,
+        .analyses = !row->has_no_analysis,
         .findings = {.is_known = !row->is_unchecked, .items = &finding, .count = row->has_finding}};
     return evd_overview_of(&facts, arena);
 }
