@@ -109,7 +109,7 @@ test('the lists and the methods agree with the flow, and earlier ones outlast ev
     'Titles and abstracts were screened by one reviewer (7 records).',
     // 3 of 4 agree, and chance gives 1/2.
     'Full texts were assessed by two reviewers (5 reports). Where reviewers voted independently (4 reports), ' +
-      "their agreement was 75.0% (Cohen's kappa = 0.50). Disagreements were settled by a person who had not voted (1 report).",
+      "their initial agreement was 75.0% (Cohen's kappa = 0.50). Disagreements were settled by a person who had not voted (1 report).",
   ]);
   assert.equal((await read(review, `/profiles/${texts.profile}/agreement`)).pairs[0].cohenKappa, '0.500000');
   assert.match(

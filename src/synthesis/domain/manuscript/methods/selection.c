@@ -30,7 +30,7 @@ static void add_agreement(const struct evd_methods_screening *screening, struct 
     if (table->items == 0) return;
     bool is_pair = table->pair_count == 1;
     double kappa = is_pair ? evd_cohen_kappa(table->pairs) : evd_fleiss_kappa(table);
-    evd_builder_print(builder, "Where reviewers %s (%s%s), their agreement was %.1f%% ",
+    evd_builder_print(builder, "Where reviewers %s (%s%s), their initial agreement was %.1f%% ",
                       screening->rated_adopted + screening->rated_unknown > 0 ? "could be compared"
                                                                               : "voted independently",
                       evd_prose_n(builder, table->items), undecided_part(screening, evd_builder_arena(builder)),

@@ -221,7 +221,7 @@ START_TEST(independence_is_claimed_only_where_it_is_recorded) {
     start();
     rate("ii");
     rate("ee");
-    adds("Where reviewers voted independently (2 records), their agreement was 100.0% (Cohen's kappa = 1.00).");
+    adds("Where reviewers voted independently (2 records), their initial agreement was 100.0% (Cohen's kappa = 1.00).");
     rate("ii");
     rate("ee");
     review.steps[0].rated_unknown = 1;
