@@ -6,10 +6,8 @@ import { ErrorNote, Loaded } from '../../ui/layout';
 
 function pagesOf<Bundle>(bundleName: PageBundle, load: () => Promise<Bundle>) {
   let bundle: Bundle | undefined;
-  async function read() {
-    if (!bundle) await cachePages(bundleName);
-    return (bundle ??= await load());
-  }
+  let reading: Promise<Bundle> | undefined;
+  const read = () => (reading ??= cachePages(bundleName).then(async () => (bundle = await load())));
   const page = <Name extends keyof Bundle>(name: Name) =>
     function LazyPage(props: object) {
       const loading = useLoad(read);
