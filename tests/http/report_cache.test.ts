@@ -3,12 +3,15 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { until } from './locks/cluster.js';
+import { askForAdditions } from './support/additions.js';
 import type { Caller } from './support/caller.js';
 import { ChangingReview } from './support/changing_review.js';
 import { Daemon } from './support/daemon.js';
 import { importCsv } from './support/flow.js';
+import { start, taskPath } from './support/gold.js';
 import { settled } from './support/publishing.js';
 import { generator } from './support/random.js';
+import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 
 const SEED = Number(process.env['SEED'] ?? 1);
@@ -74,10 +77,10 @@ test('every cached report equals an uncached one after each change', async () =>
   async function compareAll(after: string): Promise<void> {
     const plot = `analyses/${made.analysis}/result`;
     const results = made.syntheses.map((id) => `syntheses/${id}/result`);
-    for (const report of ['checks', MANUSCRIPT, plot, ...ofTeam, ...results])
+    const later = [made.run && `model-runs/${made.run}`, made.version && `versions/${made.version}/changes`];
+    const ofAll = [...ofTeam, ...later.filter(Boolean)];
+    for (const report of ['checks', MANUSCRIPT, plot, ...ofAll, ...results])
       await compare(made, review.admin, report, after);
-    if (made.run) await compare(made, review.admin, `model-runs/${made.run}`, after);
-    if (made.version) await compare(made, review.admin, `versions/${made.version}/changes`, after);
     cuts.push((await review.admin.get(`${review.path}/${plot}`)).headers.get('as-of')!);
     const asOf = cuts[random(cuts.length)]!;
     const others = [
@@ -91,8 +94,7 @@ test('every cached report equals an uncached one after each change', async () =>
     ];
     await compare(made, review.admin, others[random(others.length)]!, after);
     const drawn = [['checks', MANUSCRIPT, TEXT], results, [plot, ...others]].map((each) => each[random(each.length)]!);
-    for (const report of [...drawn, ...ofTeam])
-      await compare(made, pair[0], report, `${after}, for a blinded reviewer`);
+    for (const report of [...drawn, ...ofAll]) await compare(made, pair[0], report, `${after}, for a blinded reviewer`);
     for (const person of [review.admin, ...pair]) person.moveTo(daemons[random(daemons.length)]!);
   }
 
@@ -107,6 +109,31 @@ test('every cached report equals an uncached one after each change', async () =>
     }
   }
   assert.ok((await metric('report_part_hits_total')) > (await metric('report_part_misses_total')));
+});
+
+test('a cached agreement does not show additions to a reviewer who owes them', async () => {
+  const review = await Review.ready(daemons[0]!, 1);
+  const team = await Promise.all([1, 2, 3].map(() => review.member('admin', 'reviewer')));
+  const complete = (person: Caller, answers: Record<string, unknown>, bases = {}) =>
+    body(person.post(`${review.session()}/complete`, review.body(answers, bases)));
+  const bases = [];
+  for (const person of team) {
+    if (person === team[2]) {
+      const reconciler = await review.member('reconciler');
+      const { generation } = (await start(reconciler, taskPath(review))).bases;
+      await body(reconciler.post(`${taskPath(review)}/task/request-review`, { generation, reviewerId: person.id }));
+    }
+    bases.push((await complete(person, { randomised: true })).versionId);
+  }
+  await askForAdditions(review);
+  for (const at of [1, 2]) await complete(team[at]!, { country: 'Peru' }, { formVersion: 2, baseVersion: bases[at] });
+
+  async function ratedAdditions(reader: Caller, query = ''): Promise<number> {
+    const { questions } = await body(reader.get(`${review.path}/forms/${review.form}/agreement${query}`));
+    return questions.at(-1).items;
+  }
+  assert.equal(await ratedAdditions(team[1]!), 1);
+  assert.deepEqual([await ratedAdditions(team[0]!), await ratedAdditions(team[0]!, '?uncached=true')], [0, 0]);
 });
 
 test('the overview reuses the checks of a manuscript, unless that has other rules', async () => {

@@ -9,6 +9,7 @@ import { importCsv } from './flow.js';
 import { approve, start, taskPath } from './gold.js';
 import { judgement, seen, stateKind, summaryOf } from './grade.js';
 import { merge, split } from './merging.js';
+import { png } from './outside.js';
 import { republish, settled } from './publishing.js';
 import { complete } from './results.js';
 import { markRetracted } from './retractions.js';
@@ -313,7 +314,8 @@ export class ChangingReview {
       await body(this.#script().edit({ inputs: [{ ...input, name: 'other' }] }));
       await pause();
       await body(this.#script().edit({ inputs: [input] }));
-      await this.#script().run({ 'scripts/model.R': `fit <- ${this.#count++}\n` });
+      const files = { 'scripts/model.R': `fit <- ${this.#count++}\n`, 'figures/fit.png': png(this.#count, 30) };
+      await this.#script().run(files, { items: [{ kind: 'figure', name: 'fit', place: 'paper' }] });
     },
     /* It takes a study out of the agreement, and writes no Study. */
     exposure: async () => {
@@ -330,6 +332,17 @@ export class ChangingReview {
       await this.#vote(this.pair[0], study, 'include');
       await pause();
       await this.#vote(this.pair[0], study, 'exclude');
+    },
+    /* Two others extract a study that she could still extract. */
+    hiddenAnswers: async (pause) => {
+      const [study = ''] = await this.#addRecords(1);
+      for (const reviewer of this.pair) await this.#vote(reviewer, study, 'include');
+      const trial = trialWith({ '8 weeks': [12, 10] }, { outcome: { listed: 'pain' } });
+      for (const reviewer of [this.pair[1], await this.review.member('reviewer')]) {
+        await complete(this.review, reviewer, study, trial(), this.#formVersion);
+        await pause();
+      }
+      await this.#post(`studies/${study}/remove`, { reason: 'Wrong paper' });
     },
     /* The model would keep every study. */
     readings: async (pause) => {
