@@ -6,10 +6,13 @@ import { daemon, open, setUpStories, story } from './stories.js';
 
 setUpStories();
 
-story('an imported analysis is renamed, renumbered and copied, and never shows two numbers', async () => {
+function importTwoPlots() {
   const rows = { 'Aas 1957': [10, 20] as [number, number] };
-  const plots = ['Death', 'Stroke'].map((name) => ({ drug: 'Aspirin', name, rows }));
-  const { review, get } = await importFile(daemon, revManFile(plots));
+  return importFile(daemon, revManFile(['Death', 'Stroke'].map((name) => ({ drug: 'Aspirin', name, rows }))));
+}
+
+story('an imported analysis is renamed, renumbered and copied, and never shows two numbers', async () => {
+  const { review, get } = await importTwoPlots();
   const [{ id }, { id: strokeId }] = (await get('/analyses')).items;
   const page = await open(review.admin, `/projects/${review.project}/analyses/${id}/edit`);
   const name = page.getByRole('textbox', { name: 'Title', exact: true });
@@ -59,9 +62,7 @@ story('an imported analysis is renamed, renumbered and copied, and never shows t
 });
 
 story('another outcome leaves the title of an imported analysis as it is', async () => {
-  const rows = { 'Aas 1957': [10, 20] as [number, number] };
-  const plots = ['Death', 'Stroke'].map((name) => ({ drug: 'Aspirin', name, rows }));
-  const { review, get } = await importFile(daemon, revManFile(plots));
+  const { review, get } = await importTwoPlots();
   const [{ id }] = (await get('/analyses')).items;
   const page = await open(review.admin, `/projects/${review.project}/analyses/${id}/edit`);
   await page.getByRole('checkbox', { name: /^Stroke/ }).check();
