@@ -389,6 +389,27 @@ test('the methods do not call a study independent whose duplicate showed the ans
   assert.doesNotMatch(await methods(), /worked independently/);
 });
 
+test('a study is independent again once a mistaken merge is split, also beside a true duplicate', async () => {
+  const { review, ada, ben, path, first, second, complete, methods } = await pair();
+  await review.addStudies([{ title: 'A duplicate' }]);
+  await settled(review);
+  const merge = (study: string) => body(ada.finish(`${path}/studies/${study}/merge`, { body: { into: first } }));
+  await merge(review.studies.at(-1)!);
+  for (const study of [second, first]) {
+    for (const person of [ben, ada]) await complete(person, study);
+    await reconcile(ada, taskPath(review, study), choose({}));
+  }
+  const before = await methods();
+  assert.match(before, /worked independently \(2 studies\)/);
+  await merge(second);
+  const merged = await ada.get(`${path}/exports/methods.txt`);
+  assert.match(merged.text, /not recorded whether a reviewer had seen a colleague's answers \(n = 1\)/);
+
+  await body(ada.finish(`${path}/studies/${second}/split`, { body: {} }));
+  assert.equal(await methods(), before);
+  assert.equal((await ada.get(`${path}/exports/methods.txt?asOf=${merged.headers.get('as-of')}`)).text, merged.text);
+});
+
 test('a receipt names the study’s version as a read does', async () => {
   const { ada, ben, path, first, vote, complete } = await pair();
   await vote(ben, first);

@@ -146,6 +146,10 @@ void evd_step_note_work(struct evd_study *study, evd_uuid scope, struct evd_work
     evd_step_history_store(study, &step, arena);
 }
 
+bool evd_step_was_begun(const struct evd_study *study, evd_uuid scope) {
+    return starts_of(study, scope).count > 0;
+}
+
 static bool was_merged(const struct evd_study *study, evd_uuid scope) {
     const struct evd_step_history *step = evd_step_history_find(study, scope);
     return step != NULL && step->was_merged;

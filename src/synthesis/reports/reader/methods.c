@@ -1,4 +1,5 @@
 /* What the draft of the methods counts: imports, votes and gold. */
+#include "evidenced/base/table_key.h"
 #include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/screening/screening.h"
@@ -37,6 +38,7 @@ struct evd_report_methods {
     struct evd_uuid_map counters;
     struct evd_uuids *extracted;   /* by form: the ids of its studies that have gold */
     struct evd_uuid_map contacted; /* the studies with a logged contact */
+    struct evd_uuid_map merged;    /* pairs of a study and a form on which one of its duplicates at the cut has work */
     struct evd_uuid_map exposed;   /* from evd_first_exposures_read */
 };
 
@@ -70,6 +72,7 @@ struct evd_report_methods *evd_report_methods_new(struct evd_call *call, struct 
     draft->decisions = EVD_NEW_ARRAY(arena, struct evd_decision_copy *, rules->count);
     evd_uuid_map_init(&draft->counters, arena, EXPECTED_COUNTERS);
     evd_uuid_map_init(&draft->contacted, arena, 1);
+    evd_uuid_map_init(&draft->merged, arena, 1);
     evd_contacted_studies_read(call, &draft->contacted);
     draft->runs = evd_report_runs_read(call, report->workflow, report->request.stamp, arena);
     methods->screening_count = rules->count;
@@ -148,6 +151,15 @@ static void add_to_forms(struct evd_report_methods *draft, evd_uuid study, const
     }
 }
 
+static void add_duplicate(struct evd_report_methods *draft, const struct evd_cut_study *duplicate) {
+    const evd_uuid primary = duplicate->screened->removed->merged_into;
+    for (size_t i = 0; i < draft->report->form_count; i++) {
+        const evd_uuid form = draft->report->methods.forms[i].results->id;
+        if (evd_step_was_begun(duplicate->stored, form))
+            (void)evd_uuid_map_add(&draft->merged, evd_table_key_of_pair(primary, form));
+    }
+}
+
 static void add_study(struct evd_call *call, struct evd_report_methods *draft, const struct evd_cut_study *study) {
     struct evd_report *report = draft->report;
     struct evd_arena *arena = evd_call_arena(call);
@@ -198,6 +210,7 @@ void evd_report_methods_add(struct evd_call *call, struct evd_report_methods *dr
     const struct evd_study **screened = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, studies.count);
     for (size_t i = 0; i < studies.count; i++) {
         screened[i] = studies.items[i].screened;
+        if (evd_study_is_merged(screened[i])) add_duplicate(draft, &studies.items[i]);
         evd_run_results_add(&draft->runs, screened[i], evd_call_arena(call));
     }
     for (size_t i = 0; i < draft->report->rules->count; i++) {
@@ -379,7 +392,9 @@ static struct evd_methods_authors read_authors(struct evd_call *call, const stru
     struct evd_methods_authors authors = {.worst_class = EVD_EXPOSURE_INDEPENDENT,
                                           .settlement = read_settlement(call, gold)};
     const struct evd_gold_inputs inputs = evd_gold_inputs_read(call, gold);
-    if (evd_step_was_joined_at(subject->study, gold->form, draft->report->request.stamp))
+    /* After a split they are two studies, and the answers of one tell nothing about the other. */
+    if (evd_step_was_joined_at(subject->study, gold->form, draft->report->request.stamp) &&
+        evd_uuid_map_get(&draft->merged, evd_table_key_of_pair(subject->study->base.id, gold->form)) != NULL)
         authors.worst_class = EVD_EXPOSURE_UNKNOWN;
     for (size_t i = 0; i < inputs.count; i++)
         add_author(call, draft, subject->study, inputs.items[i], &authors);
