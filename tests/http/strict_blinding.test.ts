@@ -394,7 +394,9 @@ test('a study is independent again once a mistaken merge is split, also beside a
   await review.addStudies([{ title: 'A duplicate' }]);
   await settled(review);
   const merge = (study: string) => body(ada.finish(`${path}/studies/${study}/merge`, { body: { into: first } }));
-  await merge(review.studies.at(-1)!);
+  const split = (study: string) => body(ada.finish(`${path}/studies/${study}/split`, { body: {} }));
+  const duplicate = review.studies.at(-1)!;
+  await merge(duplicate);
   for (const study of [second, first]) {
     for (const person of [ben, ada]) await complete(person, study);
     await reconcile(ada, taskPath(review, study), choose({}));
@@ -405,9 +407,14 @@ test('a study is independent again once a mistaken merge is split, also beside a
   const merged = await ada.get(`${path}/exports/methods.txt`);
   assert.match(merged.text, /not recorded whether a reviewer had seen a colleague's answers \(n = 1\)/);
 
-  await body(ada.finish(`${path}/studies/${second}/split`, { body: {} }));
-  assert.equal(await methods(), before);
-  assert.equal((await ada.get(`${path}/exports/methods.txt?asOf=${merged.headers.get('as-of')}`)).text, merged.text);
+  await split(second);
+  const apart = await ada.get(`${path}/exports/methods.txt`);
+  assert.equal(apart.text, before);
+
+  await split(duplicate);
+  await complete(ben, duplicate);
+  for (const { headers, text } of [merged, apart])
+    assert.equal((await ada.get(`${path}/exports/methods.txt?asOf=${headers.get('as-of')}`)).text, text);
 });
 
 test('a receipt names the study’s version as a read does', async () => {

@@ -146,8 +146,9 @@ void evd_step_note_work(struct evd_study *study, evd_uuid scope, struct evd_work
     evd_step_history_store(study, &step, arena);
 }
 
-bool evd_step_was_begun(const struct evd_study *study, evd_uuid scope) {
-    return starts_of(study, scope).count > 0;
+bool evd_step_was_begun_at(const struct evd_study *study, evd_uuid scope, evd_stamp stamp) {
+    const struct starts starts = starts_of(study, scope);
+    return starts.count > 0 && starts.items[0].at <= stamp;
 }
 
 static bool was_merged(const struct evd_study *study, evd_uuid scope) {

@@ -41,8 +41,8 @@ void evd_step_history_store(struct evd_study *study, const struct evd_step_histo
 /** Call it before a vote or version is added to the study's summary. `scope` is its profile or form. */
 void evd_step_note_work(struct evd_study *study, evd_uuid scope, struct evd_work_start start, struct evd_arena *arena);
 
-/** Has anybody begun on this profile or form, even if that work no longer counts? */
-bool evd_step_was_begun(const struct evd_study *study, evd_uuid scope);
+/** Had anybody begun on this profile or form by then, even if that work no longer counts? */
+bool evd_step_was_begun_at(const struct evd_study *study, evd_uuid scope, evd_stamp stamp);
 
 /** Call it before the duplicate's work is added to the primary's summary. */
 void evd_steps_merge(struct evd_study *primary, const struct evd_study *duplicate, struct evd_arena *arena);

@@ -155,7 +155,7 @@ static void add_duplicate(struct evd_report_methods *draft, const struct evd_cut
     const evd_uuid primary = duplicate->screened->removed->merged_into;
     for (size_t i = 0; i < draft->report->form_count; i++) {
         const evd_uuid form = draft->report->methods.forms[i].results->id;
-        if (evd_step_was_begun(duplicate->stored, form))
+        if (evd_step_was_begun_at(duplicate->stored, form, draft->report->request.stamp))
             (void)evd_uuid_map_add(&draft->merged, evd_table_key_of_pair(primary, form));
     }
 }

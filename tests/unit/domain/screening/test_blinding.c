@@ -130,7 +130,18 @@ START_TEST(a_form_was_ready_only_during_its_recorded_periods) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: blinding", an_open_step_is_hidden_from_whoever_could_still_do_it,
-              a_disclosure_covers_its_step_and_follows_a_merge,
+START_TEST(a_step_was_begun_from_its_first_work_on) {
+    struct evd_study study = {0};
+    evd_arena_init(&arena, EVD_MIB);
+    ck_assert(!evd_step_was_begun_at(&study, form, UINT64_MAX));
+    evd_step_note_work(&study, form, (struct evd_work_start){.author = ben, .at = 10}, &arena);
+    ck_assert(!evd_step_was_begun_at(&study, form, 9));
+    ck_assert(evd_step_was_begun_at(&study, form, 10));
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: blinding", a_step_was_begun_from_its_first_work_on,
+              an_open_step_is_hidden_from_whoever_could_still_do_it, a_disclosure_covers_its_step_and_follows_a_merge,
               a_class_follows_from_what_was_readable_while_there_was_work_to_read,
               a_form_was_ready_only_during_its_recorded_periods)
