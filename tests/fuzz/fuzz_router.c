@@ -19,11 +19,9 @@ static const struct {
     const char *name;
     size_t offset;
 } ids[] = {
-    {"{project}", offsetof(struct evd_ids, project)},     {"{study}", offsetof(struct evd_ids, study)},
-    {"{form}", offsetof(struct evd_ids, form)},           {"{stage}", offsetof(struct evd_ids, stage)},
-    {"{version}", offsetof(struct evd_ids, version)},     {"{investigator}", offsetof(struct evd_ids, investigator)},
-    {"{session}", offsetof(struct evd_ids, session)},     {"{copy}", offsetof(struct evd_ids, copy)},
-    {"{operation}", offsetof(struct evd_ids, operation)},
+#define PATH_ID(id) {"{" #id "}", offsetof(struct evd_ids, id)},
+    EVD_PATH_IDS(PATH_ID)
+#undef PATH_ID
 };
 
 enum { IDS = sizeof ids / sizeof *ids };
