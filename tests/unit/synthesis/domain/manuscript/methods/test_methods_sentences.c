@@ -231,7 +231,8 @@ START_TEST(independence_is_claimed_only_where_it_is_recorded) {
     rate("ii");
     rate("ie");
     review.steps[0].undecided = 1;
-    adds("Where reviewers voted independently (2 records, including 1 without a final decision), their agreement");
+    adds("Where reviewers voted independently (2 records, including 1 without a final decision), their initial "
+         "agreement");
     review.steps[0].informed = 3;
     ck_assert_ptr_null(strstr(text_now(), "The agreement"));
     rate("ii");
