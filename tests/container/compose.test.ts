@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { faults, launch, newProfile, skip } from '../console/browser.js';
 import { openExample, openPaper, showPassage } from '../console/example_review.js';
-import { directory, freePort, podman, Project } from './engine.js';
+import { directory, freePort, podman, Project, until } from './engine.js';
 
 const FORM = { name: 'Dose', capacity: { target: 1 }, questions: [{ id: 'dose', label: 'Dose', kind: 'integer' }] };
 
@@ -111,8 +111,9 @@ test('compose.embedded.yaml keeps a Save when its container is killed and replac
     port,
   );
   t.after(() => project.compose('down', '--volumes'));
+  const up = (...words: string[]) => project.compose('up', '--detach', '--no-build', '--pull=never', ...words);
   const start = () => {
-    project.compose('up', '--detach', '--no-build', '--pull=never', '--force-recreate');
+    up('--force-recreate', 'evidenced');
     project.run('evidencectl project list'); // waits for the daemon
   };
 
@@ -124,5 +125,10 @@ test('compose.embedded.yaml keeps a Save when its container is killed and replac
   start();
   assert.deepEqual(await savedValues(session, token!), [500]);
   await (await request(session.replace(/studies\/.*/, 'exports/study-list.xlsx'), token!)).arrayBuffer();
-  project.run('evidenced-backup && evidencectl store check /data/backups/*');
+
+  // The backup service waits for a health check, which Podman schedules only under systemd.
+  podman(['healthcheck', 'run', project.container]);
+  up('--no-recreate');
+  await until('the first backup', () => project.run("find /data -path '/data/backups/*Z' -prune") !== '');
+  project.run('evidencectl store check /data/backups/*Z');
 });

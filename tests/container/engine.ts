@@ -7,6 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
+const HANG_MS = 120_000;
+
 export const directory = mkdtempSync(join(tmpdir(), 'evidenced-container-'));
 const socket = join(directory, 'podman.sock');
 const service = spawn('podman', ['system', 'service', '--time=0', `unix://${socket}`], { stdio: 'ignore' });
@@ -16,8 +18,8 @@ process.on('exit', () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-async function until(what: string, holds: () => boolean): Promise<void> {
-  const deadline = Date.now() + 120_000;
+export async function until(what: string, holds: () => boolean): Promise<void> {
+  const deadline = Date.now() + HANG_MS;
   while (!holds()) {
     if (Date.now() > deadline) throw new Error(`timed out waiting for ${what}`);
     await setTimeout(100);
@@ -67,7 +69,8 @@ export class Project {
   }
 
   compose(...words: string[]): void {
-    execFileSync(process.env['DOCKER_COMPOSE']!, [...this.#options, ...words], { env: this.#env, stdio: 'pipe' });
+    const settings = { env: this.#env, stdio: 'pipe', timeout: HANG_MS } as const;
+    execFileSync(process.env['DOCKER_COMPOSE']!, [...this.#options, ...words], settings);
   }
 
   /** In the foreground, as in a terminal. */
