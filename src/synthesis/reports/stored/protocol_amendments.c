@@ -74,8 +74,8 @@ static struct evd_protocol_change compare(const struct history *history, const v
 }
 
 static struct evd_review_scope named_scope_of(const struct evd_protocol_entry *entry, struct evd_arena *arena) {
-    return entry == NULL || entry->statements == NULL ? (struct evd_review_scope){0}
-                                                      : evd_review_scope_of(entry->statements, arena);
+    if (entry == NULL || entry->statements == NULL) return (struct evd_review_scope){0};
+    return evd_review_scope_of(entry->statements, arena);
 }
 
 static const void *scoped(const struct source *source, const void *version, struct evd_arena *arena) {
