@@ -130,5 +130,5 @@ test('compose.embedded.yaml keeps a Save when its container is killed and replac
   podman(['healthcheck', 'run', project.container]);
   up('--no-recreate');
   await until('the first backup', () => project.run("find /data -path '/data/backups/*Z' -prune") !== '');
-  project.run('evidencectl store check /data/backups/*Z');
+  project.run('evidencectl store check /data/backups/*');
 });
