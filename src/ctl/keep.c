@@ -64,6 +64,7 @@ static const char *daemon_path(struct evd_ctl *ctl) {
     char self[PATH_BYTES];
     ssize_t size = readlink("/proc/self/exe", self, sizeof self - 1);
     if (size <= 0) return "evidenced";
+    // NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): readlink returns at most the size that it is given
     self[size] = '\0';
     char *slash = strrchr(self, '/');
     if (slash != NULL) *slash = '\0';

@@ -83,6 +83,7 @@ static const char *sha256_of_file(struct evd_ctl *ctl, const char *path) {
     FILE *file = fopen(path, "rbe");
     if (file == NULL) return NULL;
     evd_sha256_begin(&running);
+    // NOLINTNEXTLINE(clang-analyzer-unix.Stream): a read at the end gives 0, and any error discards the digest
     for (size_t size_bytes; (size_bytes = fread(block, 1, sizeof block, file)) > 0;)
         evd_sha256_add(&running, block, size_bytes);
     bool failed = ferror(file) != 0;
